@@ -3,6 +3,8 @@ package moldau.client;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.client.engine.group.PlainAssignors;
+import moldau.client.engine.group.StickyAssignment;
 
 /// How the leader of a classic group shares partitions out, and what its members tell each other for
 /// it. Called on the thread that polls; a member keeps its place in the group while it is at work.
@@ -42,26 +44,26 @@ public interface Assignor {
 
     /// Consecutive partitions of each topic for each member in order; the first ones get one more.
     static Assignor range() {
-        return Spread.RANGE;
+        return PlainAssignors.RANGE;
     }
 
     /// All partitions of all topics, one after the other to the members in turn.
     static Assignor roundRobin() {
-        return Spread.ROUND_ROBIN;
+        return PlainAssignors.ROUND_ROBIN;
     }
 
     /// As evenly as can be, and as much as can be with those who have it.
     ///
     /// @param isCooperative whether members go on reading while the group joins anew
     static Assignor sticky(boolean isCooperative) {
-        return new Sticky(isCooperative);
+        return new StickyAssignment(isCooperative);
     }
 
     /// By its name in the protocol or in `partition.assignment.strategy`; null if it is none of these.
     static Assignor named(String name) {
         if (name.equals("cooperative-sticky") || name.endsWith("CooperativeStickyAssignor")) return sticky(true);
         if (name.equals("sticky") || name.endsWith("StickyAssignor")) return sticky(false);
-        return Spread.named(name);
+        return PlainAssignors.named(name);
     }
 
     /// Who takes part and what it said.

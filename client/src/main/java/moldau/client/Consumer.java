@@ -21,6 +21,13 @@ import moldau.base.settings.Settings;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.AddedPartitions;
+import moldau.client.engine.consumer.OffsetCommitter;
+import moldau.client.engine.consumer.ReadPosition;
+import moldau.client.engine.consumer.RecordFetcher;
+import moldau.client.engine.group.ClassicMember;
+import moldau.client.engine.group.GroupMember;
+import moldau.client.engine.group.HeartbeatMember;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -43,9 +50,9 @@ public final class Consumer implements AutoCloseable {
     private final Leaders leaders;
     private final Settings settings;
     private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
-    private final Fetching fetching;
-    private final Place member;
-    private final Commits commits;
+    private final RecordFetcher fetching;
+    private final GroupMember member;
+    private final OffsetCommitter commits;
     private final AddedPartitions added;
     private final String groupId;
     private final boolean autoCommits;
@@ -60,13 +67,13 @@ public final class Consumer implements AutoCloseable {
         this.links = links;
         this.settings = settings;
         this.leaders = new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS));
-        this.fetching = new Fetching(links, leaders, inbox, settings, shape);
+        this.fetching = new RecordFetcher(links, leaders, inbox, settings, shape);
         this.groupId = settings.find(ConsumerSettings.GROUP_ID).orElse("");
         boolean isOfBroker = settings.get(ConsumerSettings.GROUP_PROTOCOL).equalsIgnoreCase("consumer");
         if (isOfBroker) checkOfBroker(settings);
-        this.member = isOfBroker ? new Heartbeats(links, leaders, inbox, settings, new Group())
-                : new Member(links, leaders, inbox, settings, new Group(), assignors);
-        this.commits = new Commits(links, inbox, member, fetching,
+        this.member = isOfBroker ? new HeartbeatMember(links, leaders, inbox, settings, new Group())
+                : new ClassicMember(links, leaders, inbox, settings, new Group(), assignors);
+        this.commits = new OffsetCommitter(links, inbox, member, fetching,
                 settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
         this.added = new AddedPartitions(links, leaders, inbox,
                 settings.get(ConnectionSettings.METADATA_MAX_AGE_MS), this::beginAdded);
@@ -86,7 +93,7 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// What the group decides, done here.
-    private final class Group implements Member.Parts {
+    private final class Group implements ClassicMember.Parts {
         @Override
         public void take(Assignor assignor, Assignor.Share share) {
             assignor.assigned(share, member.generation());
@@ -98,7 +105,7 @@ public final class Consumer implements AutoCloseable {
                 // Whoever is to have them gets them when the group shares out again.
                 member.rejoin();
             }
-            List<Reading> added = fetching.assign(share.partitions());
+            List<ReadPosition> added = fetching.assign(share.partitions());
             begin(added);
             listener.assigned(added.stream().map(each -> each.partition).toList());
         }
@@ -214,7 +221,7 @@ public final class Consumer implements AutoCloseable {
 
     /// @param offsets of the records that are next
     public void commitSync(Map<TopicPartition, Long> offsets) {
-        commitOffsets(Commits.plain(offsets));
+        commitOffsets(OffsetCommitter.plain(offsets));
     }
 
     /// As above, each with a text that is kept beside it.
@@ -232,7 +239,7 @@ public final class Consumer implements AutoCloseable {
     ///
     /// @return completes in a later [#poll]
     public CompletableFuture<Void> commitAsync() {
-        return commitOffsetsAsync(Commits.plain(commits.positions()));
+        return commitOffsetsAsync(OffsetCommitter.plain(commits.positions()));
     }
 
     /// As above, for these offsets.
@@ -257,7 +264,7 @@ public final class Consumer implements AutoCloseable {
     /// Where each partition that has a position is read on, and the epoch of what was read before.
     public Map<TopicPartition, OffsetAndMetadata> positions() {
         var now = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (Reading each : fetching.readings()) {
+        for (ReadPosition each : fetching.readings()) {
             if (each.hasPosition()) now.put(each.partition, each.next());
         }
         return now;
@@ -265,7 +272,7 @@ public final class Consumer implements AutoCloseable {
 
     /// As [#positions], of one; null if it has none.
     public OffsetAndMetadata next(TopicPartition partition) {
-        Reading reading = fetching.reading(partition);
+        ReadPosition reading = fetching.reading(partition);
         return reading.hasPosition() ? reading.next() : null;
     }
 
@@ -302,7 +309,7 @@ public final class Consumer implements AutoCloseable {
     private void commitQuietly() {
         if (!autoCommits) return;
         try {
-            commits.commit(Commits.plain(commits.positions()), links.nowMs() + COMMIT_MS_MAX);
+            commits.commit(OffsetCommitter.plain(commits.positions()), links.nowMs() + COMMIT_MS_MAX);
         } catch (Refused | Unreachable e) {
             // Records may be read twice: that is what committing by itself promises.
         }
@@ -377,17 +384,17 @@ public final class Consumer implements AutoCloseable {
     private void beginAdded(List<TopicPartition> partitions) {
         var all = new ArrayList<TopicPartition>(assignment());
         all.addAll(partitions);
-        for (Reading each : fetching.assign(all)) each.begin(Admin.EARLIEST);
+        for (ReadPosition each : fetching.assign(all)) each.begin(Admin.EARLIEST);
     }
 
-    private void begin(List<Reading> added) {
+    private void begin(List<ReadPosition> added) {
         // Without a group the policy counts, with the next poll: a seek may come before.
-        if (!groupId.isEmpty()) for (Reading each : added) each.resume();
+        if (!groupId.isEmpty()) for (ReadPosition each : added) each.resume();
     }
 
     public Set<TopicPartition> assignment() {
         var all = new TreeSet<TopicPartition>();
-        for (Reading each : fetching.readings()) all.add(each.partition);
+        for (ReadPosition each : fetching.readings()) all.add(each.partition);
         return all;
     }
 
@@ -399,7 +406,7 @@ public final class Consumer implements AutoCloseable {
 
     /// As above, of a leader not older than the epoch with it, if there is one.
     public void seek(TopicPartition partition, OffsetAndMetadata next) {
-        fetching.reading(partition).seek(next.offset(), next.leaderEpoch().orElse(Reading.NO_EPOCH));
+        fetching.reading(partition).seek(next.offset(), next.leaderEpoch().orElse(ReadPosition.NO_EPOCH));
     }
 
     public void seekToBeginning(Collection<TopicPartition> partitions) {
@@ -424,7 +431,7 @@ public final class Consumer implements AutoCloseable {
 
     /// As above, for at most so long.
     public long position(TopicPartition partition, Duration timeout) {
-        Reading reading = fetching.reading(partition);
+        ReadPosition reading = fetching.reading(partition);
         long deadlineMs = links.nowMs() + timeout.toMillis();
         while (!reading.hasPosition()) {
             long leftMs = deadlineMs - links.nowMs();
@@ -438,8 +445,8 @@ public final class Consumer implements AutoCloseable {
 
     /// Records between the position and the end, as far as the last fetch told; -1 if it is not known.
     public long lag(TopicPartition partition) {
-        Reading reading = fetching.reading(partition);
-        boolean isKnown = reading.hasPosition() && reading.endOffset != Reading.NOWHERE;
+        ReadPosition reading = fetching.reading(partition);
+        boolean isKnown = reading.hasPosition() && reading.endOffset != ReadPosition.NOWHERE;
         return isKnown ? Math.max(0, reading.endOffset - reading.position()) : -1;
     }
 
@@ -472,7 +479,7 @@ public final class Consumer implements AutoCloseable {
 
     public Set<TopicPartition> paused() {
         var all = new TreeSet<TopicPartition>();
-        for (Reading each : fetching.readings()) if (each.paused) all.add(each.partition);
+        for (ReadPosition each : fetching.readings()) if (each.paused) all.add(each.partition);
         return all;
     }
 
@@ -517,7 +524,7 @@ public final class Consumer implements AutoCloseable {
     private void commitInTime() {
         if (!autoCommits || links.nowMs() < commitAtMs) return;
         commitAtMs = links.nowMs() + settings.get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
-        commits.commitLater(Commits.plain(commits.positions()));
+        commits.commitLater(OffsetCommitter.plain(commits.positions()));
     }
 
     private void ask() {

@@ -3,6 +3,7 @@ package moldau.client;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.fault.Malformed;
+import moldau.client.engine.group.GroupBytes;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.DescribeGroupsResponse;
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import moldau.base.Endpoint;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.group.GroupBytes;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupDescribeRequest;

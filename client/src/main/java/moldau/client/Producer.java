@@ -11,6 +11,8 @@ import moldau.client.common.Cluster;
 import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.producer.BatchSender;
+import moldau.client.engine.producer.Partitioning;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -26,14 +28,14 @@ import moldau.wire.Errors;
 public final class Producer implements AutoCloseable {
     private final Links links;
     private final Leaders leaders;
-    private final Sending sending;
+    private final BatchSender sending;
     private final Map<String, Seen> clusters = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     private Producer(Links links, Settings settings) {
         this.links = links;
         this.leaders = new Leaders(links, true);
-        this.sending = new Sending(links, leaders, settings);
+        this.sending = new BatchSender(links, leaders, settings);
     }
 
     /// @param settings texts by key, as in [ProducerSettings]

@@ -50,7 +50,7 @@ public final class Refused extends RuntimeException {
     }
 
     /// Throws if `code` is an error.
-    static void check(short code, String subject, String words) {
+    public static void check(short code, String subject, String words) {
         if (code != Errors.NONE) throw new Refused(code, subject, words);
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import moldau.client.engine.group.GroupBytes;
+import moldau.client.engine.group.PlainAssignors;
 import org.junit.jupiter.api.Test;
 
 final class AssignorTest {
@@ -13,7 +15,7 @@ final class AssignorTest {
 
     @Test
     void rangeGivesTheFirstMembersOfATopicOneMore() {
-        var shares = Spread.RANGE.partitions(List.of(member("y", "a", "b"), member("x", "a", "b")), COUNTS);
+        var shares = PlainAssignors.RANGE.partitions(List.of(member("y", "a", "b"), member("x", "a", "b")), COUNTS);
 
         assertEquals(partitions("a-0", "a-1", "b-0", "b-1"), shares.get("x"));
         assertEquals(partitions("a-2", "b-2"), shares.get("y"));
@@ -21,7 +23,7 @@ final class AssignorTest {
 
     @Test
     void roundRobinGoesOnOverTopics() {
-        var shares = Spread.ROUND_ROBIN.partitions(
+        var shares = PlainAssignors.ROUND_ROBIN.partitions(
                 List.of(member("y", "a", "b"), member("x", "a", "b")), COUNTS);
 
         assertEquals(partitions("a-0", "a-2", "b-1"), shares.get("x"));
@@ -30,7 +32,7 @@ final class AssignorTest {
 
     @Test
     void nobodyIsGivenATopicItDidNotAskFor() {
-        for (Spread each : Spread.values()) {
+        for (PlainAssignors each : PlainAssignors.values()) {
             var shares = each.partitions(List.of(member("x", "a"), member("y", "b")), COUNTS);
 
             assertEquals(partitions("a-0", "a-1", "a-2"), shares.get("x"), each.label());
@@ -43,14 +45,14 @@ final class AssignorTest {
         var one = new Assignor.Member("zz", "first", List.of("a"), List.of(), -1, null);
         var two = new Assignor.Member("aa", "second", List.of("a"), List.of(), -1, null);
 
-        var shares = Spread.RANGE.partitions(List.of(two, one), COUNTS);
+        var shares = PlainAssignors.RANGE.partitions(List.of(two, one), COUNTS);
 
         assertEquals(partitions("a-0", "a-1"), shares.get("zz"));
     }
 
     @Test
     void aTopicThatIsNotThereLeavesItsMemberEmptyHanded() {
-        var shares = Spread.RANGE.partitions(List.of(member("x", "gone")), COUNTS);
+        var shares = PlainAssignors.RANGE.partitions(List.of(member("x", "gone")), COUNTS);
 
         assertEquals(List.of(), shares.get("x"));
     }

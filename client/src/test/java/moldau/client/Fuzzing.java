@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
+import moldau.client.engine.consumer.FetchedBatches;
+import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Codec;
@@ -58,7 +60,7 @@ public final class Fuzzing {
         var partition = new TopicPartition("t", 0);
         var aborted = List.of(new AbortedTxn(7, 4));
         try (var records = new Records()) {
-            var chunk = new Chunk<>(partition, ByteBuffer.wrap(bytes), 1, aborted, checksCrcs, Shape.RECEIVED);
+            var chunk = new FetchedBatches<>(partition, ByteBuffer.wrap(bytes), 1, aborted, checksCrcs, Shape.RECEIVED);
             long position = chunk.position();
             while (chunk.next(records) != null) {
                 if (chunk.position() < position) throw new AssertionError("back to " + chunk.position());

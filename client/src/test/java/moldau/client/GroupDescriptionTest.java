@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import moldau.client.GroupDescription.Speaks;
 import moldau.client.GroupDescription.Type;
+import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.DescribeGroupsResponse;

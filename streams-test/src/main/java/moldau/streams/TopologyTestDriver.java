@@ -26,6 +26,12 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.task.StreamTask;
+import moldau.streams.engine.task.Surroundings;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 import moldau.streams.state.KeyValueStore;
@@ -42,12 +48,6 @@ import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.WindowStore;
-import moldau.streams.store.Cache;
-import moldau.streams.task.Surroundings;
-import moldau.streams.task.Task;
-import moldau.streams.topology.Node;
-import moldau.streams.topology.Plan;
-import moldau.streams.topology.SubTopology;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,8 +76,8 @@ public class TopologyTestDriver implements Closeable {
     private final Written written = new Written();
     private final SubTopology sub;
     private final Set<String> globalTopics;
-    private final Task globals;
-    private final Task task;
+    private final StreamTask globals;
+    private final StreamTask task;
     private final File directory;
     private final Map<String, Long> offsets = new HashMap<>();
     private long wallClockMs;
@@ -108,7 +108,7 @@ public class TopologyTestDriver implements Closeable {
         StreamsConfig streamsConfig = new StreamsConfig(settings);
         directory = new File(streamsConfig.getString(StreamsConfig.STATE_DIR_CONFIG),
                 streamsConfig.getString(StreamsConfig.APPLICATION_ID_CONFIG));
-        Plan plan = topology.blueprint().plan(streamsConfig, Set.of());
+        TopologyPlan plan = topology.blueprint().plan(streamsConfig, Set.of());
         sub = plan.united();
         SubTopology global = plan.globals();
         globalTopics = global.sourceTopics();
@@ -119,10 +119,10 @@ public class TopologyTestDriver implements Closeable {
                 streamsConfig, written, cache, directory, globals.stateStores()));
     }
 
-    private Task started(TaskId id, SubTopology part, Surroundings around) {
+    private StreamTask started(TaskId id, SubTopology part, Surroundings around) {
         Set<TopicPartition> inputs = new LinkedHashSet<>();
         for (String topic : part.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
-        Task started = new Task(id, part, inputs, around);
+        StreamTask started = new StreamTask(id, part, inputs, around);
         started.open();
         started.activate(wallClockMs);
         for (TopicPartition input : inputs) started.caughtUp(input, true);
@@ -201,8 +201,8 @@ public class TopologyTestDriver implements Closeable {
     /// Whether a source reads the topic, by its name or by a pattern.
     private boolean isRead(String topic) {
         if (sub.sourceTopics().contains(topic)) return true;
-        for (Node node : sub.nodes()) {
-            if (node instanceof Node.Source source && source.pattern() != null
+        for (TopologyNode node : sub.nodes()) {
+            if (node instanceof TopologyNode.Source source && source.pattern() != null
                     && source.pattern().matcher(topic).matches()) {
                 task.addInput(new TopicPartition(topic, 0), source);
                 task.caughtUp(new TopicPartition(topic, 0), true);

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import moldau.client.common.header.Headers;
 import moldau.client.producer.ProducerRecord;
-import moldau.streams.task.Output;
+import moldau.streams.engine.task.TaskOutput;
 
 /// What a task sent, by topic, and what of it goes back into the topology.
-final class Written implements Output {
+final class Written implements TaskOutput {
     private final Map<String, Deque<ProducerRecord<byte[], byte[]>>> byTopic = new HashMap<>();
     private final Deque<ProducerRecord<byte[], byte[]>> fresh = new ArrayDeque<>();
 

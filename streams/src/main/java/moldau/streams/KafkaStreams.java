@@ -12,7 +12,7 @@ import moldau.client.common.MetricName;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.Engine;
+import moldau.streams.engine.run.Engine;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.StreamPartitioner;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import moldau.client.common.utils.Bytes;
-import moldau.streams.dsl.Program;
+import moldau.streams.engine.dsl.Program;
 import moldau.streams.kstream.Consumed;
 import moldau.streams.kstream.GlobalKTable;
 import moldau.streams.kstream.KStream;

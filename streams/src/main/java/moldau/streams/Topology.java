@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StreamPartitioner;
 import moldau.streams.processor.TimestampExtractor;
@@ -13,7 +14,6 @@ import moldau.streams.processor.TopicNameExtractor;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.topology.Blueprint;
-import moldau.streams.topology.Node;
 
 /// A graph of sources, processors and sinks, put together by hand. The DSL
 /// (`StreamsBuilder`) makes one, too.
@@ -48,106 +48,106 @@ public class Topology {
 
     /// Adds a node that reads topics with the application's serdes.
     public Topology addSource(String name, String... topics) {
-        return source(name, Node.Reading.DEFAULT, topics);
+        return source(name, TopologyNode.Reading.DEFAULT, topics);
     }
 
     public Topology addSource(String name, Pattern topicPattern) {
-        return source(name, Node.Reading.DEFAULT, topicPattern);
+        return source(name, TopologyNode.Reading.DEFAULT, topicPattern);
     }
 
     public Topology addSource(AutoOffsetReset offsetReset, String name, String... topics) {
-        return source(name, new Node.Reading(offsetReset, null, null, null), topics);
+        return source(name, new TopologyNode.Reading(offsetReset, null, null, null), topics);
     }
 
     public Topology addSource(AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
-        return source(name, new Node.Reading(offsetReset, null, null, null), topicPattern);
+        return source(name, new TopologyNode.Reading(offsetReset, null, null, null), topicPattern);
     }
 
     public Topology addSource(
             TimestampExtractor timestampExtractor, String name, String... topics) {
-        return source(name, new Node.Reading(null, timestampExtractor, null, null), topics);
+        return source(name, new TopologyNode.Reading(null, timestampExtractor, null, null), topics);
     }
 
     public Topology addSource(
             TimestampExtractor timestampExtractor, String name, Pattern topicPattern) {
-        return source(name, new Node.Reading(null, timestampExtractor, null, null), topicPattern);
+        return source(name, new TopologyNode.Reading(null, timestampExtractor, null, null), topicPattern);
     }
 
     public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
             String name, String... topics) {
-        return source(name, new Node.Reading(offsetReset, timestampExtractor, null, null), topics);
+        return source(name, new TopologyNode.Reading(offsetReset, timestampExtractor, null, null), topics);
     }
 
     public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
             String name, Pattern topicPattern) {
         return source(
-                name, new Node.Reading(offsetReset, timestampExtractor, null, null), topicPattern);
+                name, new TopologyNode.Reading(offsetReset, timestampExtractor, null, null), topicPattern);
     }
 
     public <K, V> Topology addSource(String name, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, String... topics) {
         return source(
-                name, new Node.Reading(null, null, keyDeserializer, valueDeserializer), topics);
+                name, new TopologyNode.Reading(null, null, keyDeserializer, valueDeserializer), topics);
     }
 
     public <K, V> Topology addSource(String name, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, Pattern topicPattern) {
-        return source(name, new Node.Reading(null, null, keyDeserializer, valueDeserializer),
+        return source(name, new TopologyNode.Reading(null, null, keyDeserializer, valueDeserializer),
                 topicPattern);
     }
 
     public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
             Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer, String... topics) {
         return source(name,
-                new Node.Reading(offsetReset, null, keyDeserializer, valueDeserializer), topics);
+                new TopologyNode.Reading(offsetReset, null, keyDeserializer, valueDeserializer), topics);
     }
 
     public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
             Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer,
             Pattern topicPattern) {
         return source(name,
-                new Node.Reading(offsetReset, null, keyDeserializer, valueDeserializer),
+                new TopologyNode.Reading(offsetReset, null, keyDeserializer, valueDeserializer),
                 topicPattern);
     }
 
     public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
             TimestampExtractor timestampExtractor, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, String... topics) {
-        return source(name, new Node.Reading(
+        return source(name, new TopologyNode.Reading(
                 offsetReset, timestampExtractor, keyDeserializer, valueDeserializer), topics);
     }
 
     public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
             TimestampExtractor timestampExtractor, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, Pattern topicPattern) {
-        return source(name, new Node.Reading(offsetReset, timestampExtractor, keyDeserializer,
+        return source(name, new TopologyNode.Reading(offsetReset, timestampExtractor, keyDeserializer,
                 valueDeserializer), topicPattern);
     }
 
-    private Topology source(String name, Node.Reading reading, String... topics) {
-        blueprint.add(new Node.Source(name, List.of(topics), null, reading));
+    private Topology source(String name, TopologyNode.Reading reading, String... topics) {
+        blueprint.add(new TopologyNode.Source(name, List.of(topics), null, reading));
         return this;
     }
 
-    private Topology source(String name, Node.Reading reading, Pattern pattern) {
+    private Topology source(String name, TopologyNode.Reading reading, Pattern pattern) {
         Objects.requireNonNull(pattern, "topicPattern can't be null");
-        blueprint.add(new Node.Source(name, List.of(), pattern, reading));
+        blueprint.add(new TopologyNode.Source(name, List.of(), pattern, reading));
         return this;
     }
 
     /// Adds a node that writes what these parents give on, with the application's serdes.
     public Topology addSink(String name, String topic, String... parentNames) {
-        return sink(name, fixed(topic), Node.Writing.DEFAULT, parentNames);
+        return sink(name, fixed(topic), TopologyNode.Writing.DEFAULT, parentNames);
     }
 
     public <K, V> Topology addSink(String name, String topic,
             StreamPartitioner<? super K, ? super V> partitioner, String... parentNames) {
-        return sink(name, fixed(topic), new Node.Writing(null, null, partitioner), parentNames);
+        return sink(name, fixed(topic), new TopologyNode.Writing(null, null, partitioner), parentNames);
     }
 
     public <K, V> Topology addSink(String name, String topic, Serializer<K> keySerializer,
             Serializer<V> valueSerializer, String... parentNames) {
-        return sink(name, fixed(topic), new Node.Writing(keySerializer, valueSerializer, null),
+        return sink(name, fixed(topic), new TopologyNode.Writing(keySerializer, valueSerializer, null),
                 parentNames);
     }
 
@@ -155,24 +155,24 @@ public class Topology {
             Serializer<V> valueSerializer, StreamPartitioner<? super K, ? super V> partitioner,
             String... parentNames) {
         return sink(name, fixed(topic),
-                new Node.Writing(keySerializer, valueSerializer, partitioner), parentNames);
+                new TopologyNode.Writing(keySerializer, valueSerializer, partitioner), parentNames);
     }
 
     public <K, V> Topology addSink(String name,
             TopicNameExtractor<? super K, ? super V> topicExtractor, String... parentNames) {
-        return sink(name, topicExtractor, Node.Writing.DEFAULT, parentNames);
+        return sink(name, topicExtractor, TopologyNode.Writing.DEFAULT, parentNames);
     }
 
     public <K, V> Topology addSink(String name,
             TopicNameExtractor<? super K, ? super V> topicExtractor,
             StreamPartitioner<? super K, ? super V> partitioner, String... parentNames) {
-        return sink(name, topicExtractor, new Node.Writing(null, null, partitioner), parentNames);
+        return sink(name, topicExtractor, new TopologyNode.Writing(null, null, partitioner), parentNames);
     }
 
     public <K, V> Topology addSink(String name,
             TopicNameExtractor<? super K, ? super V> topicExtractor, Serializer<K> keySerializer,
             Serializer<V> valueSerializer, String... parentNames) {
-        return sink(name, topicExtractor, new Node.Writing(keySerializer, valueSerializer, null),
+        return sink(name, topicExtractor, new TopologyNode.Writing(keySerializer, valueSerializer, null),
                 parentNames);
     }
 
@@ -181,17 +181,17 @@ public class Topology {
             Serializer<V> valueSerializer, StreamPartitioner<? super K, ? super V> partitioner,
             String... parentNames) {
         return sink(name, topicExtractor,
-                new Node.Writing(keySerializer, valueSerializer, partitioner), parentNames);
+                new TopologyNode.Writing(keySerializer, valueSerializer, partitioner), parentNames);
     }
 
-    private static Node.FixedTopic fixed(String topic) {
-        return new Node.FixedTopic(Objects.requireNonNull(topic, "topic must not be null"));
+    private static TopologyNode.FixedTopic fixed(String topic) {
+        return new TopologyNode.FixedTopic(Objects.requireNonNull(topic, "topic must not be null"));
     }
 
-    private Topology sink(String name, TopicNameExtractor<?, ?> topics, Node.Writing writing,
+    private Topology sink(String name, TopicNameExtractor<?, ?> topics, TopologyNode.Writing writing,
             String... parentNames) {
         Objects.requireNonNull(topics, "topicExtractor must not be null");
-        blueprint.add(new Node.Sink(name, topics, writing, List.of(parentNames)));
+        blueprint.add(new TopologyNode.Sink(name, topics, writing, List.of(parentNames)));
         return this;
     }
 
@@ -200,7 +200,7 @@ public class Topology {
             ProcessorSupplier<KIn, VIn, KOut, VOut> processorSupplier, String... parentNames) {
         Objects.requireNonNull(processorSupplier, "processor supplier must not be null");
         checkNew(processorSupplier);
-        blueprint.add(new Node.Worker(name, processorSupplier, List.of(parentNames)));
+        blueprint.add(new TopologyNode.Worker(name, processorSupplier, List.of(parentNames)));
         return this;
     }
 
@@ -235,9 +235,9 @@ public class Topology {
             String processorName, ProcessorSupplier<K, V, Void, Void> processorSupplier) {
         storeBuilder.withLoggingDisabled();
         checkNew(processorSupplier);
-        source(sourceName, new Node.Reading(AutoOffsetReset.earliest(), timestampExtractor,
+        source(sourceName, new TopologyNode.Reading(AutoOffsetReset.earliest(), timestampExtractor,
                 keyDeserializer, valueDeserializer), topic);
-        blueprint.add(new Node.Worker(processorName, processorSupplier, List.of(sourceName)));
+        blueprint.add(new TopologyNode.Worker(processorName, processorSupplier, List.of(sourceName)));
         blueprint.addStateStore(storeBuilder, processorName);
         blueprint.sourceTopicAsChangelog(storeBuilder.name(), topic);
         return this;
@@ -259,9 +259,9 @@ public class Topology {
         checkNew(stateUpdateSupplier);
         storeBuilder.withLoggingDisabled();
         blueprint.addGlobalStore(storeBuilder,
-                new Node.Source(sourceName, List.of(topic), null, new Node.Reading(
+                new TopologyNode.Source(sourceName, List.of(topic), null, new TopologyNode.Reading(
                         null, timestampExtractor, keyDeserializer, valueDeserializer)),
-                new Node.Worker(processorName, stateUpdateSupplier, List.of(sourceName)));
+                new TopologyNode.Worker(processorName, stateUpdateSupplier, List.of(sourceName)));
         return this;
     }
 

@@ -12,7 +12,7 @@ import moldau.cli.Table;
 import moldau.cli.Terminal;
 import moldau.cli.group.GroupRow;
 import moldau.streams.engine.group.Census;
-import moldau.streams.task.Filling;
+import moldau.streams.engine.task.Filling;
 
 /// `moldau stream describe NAME`: the instances of an application, its sub-topologies, and with
 /// `--tasks` each of its tasks.

@@ -11,8 +11,8 @@ import moldau.cli.group.GroupRow;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.group.Census;
+import moldau.streams.engine.task.Filling;
 import moldau.streams.processor.TaskId;
-import moldau.streams.task.Filling;
 
 /// A task, who runs it, who keeps a copy of its state, and how far it is in what it reads.
 ///

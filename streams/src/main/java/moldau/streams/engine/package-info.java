@@ -1,6 +1,18 @@
-/// An application at work: threads, its consumer group, internal topics, changelogs, the state
-/// directory.
+/// All of Streams that is not one of Kafka's names. Programs import nothing from here.
 ///
-/// Read [moldau.streams.engine.TaskLoop], which is one thread from its start to its end; what it asks
-/// of the cluster's groups is in [moldau.streams.engine.group].
+/// ```
+///   building      dsl ---> topology          calls of a program become nodes, stores and topics
+///
+///   running       group                      which thread has which task
+///                   |
+///                 run    poll --> process --------------------> commit     (TaskLoop)
+///                          |         |                            |
+///                 task   PartitionInput -> ProcessorStep -> SinkStep      (StreamTask)
+///                                    |                     |      |
+///                 store            cache --> changelog ----+      |
+///                                    `--> memory or disk   |      |
+///                 run                               RecordSender  TaskCommitter: caches emptied, records
+///                                                                 acknowledged, offsets committed, stores synced
+///   showing       http                       stores as JSON
+/// ```
 package moldau.streams.engine;

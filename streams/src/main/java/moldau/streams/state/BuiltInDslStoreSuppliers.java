@@ -1,11 +1,11 @@
 package moldau.streams.state;
 
 import moldau.streams.DslStoreFormat;
+import moldau.streams.engine.store.Supplied;
+import moldau.streams.engine.store.Supplied.Order;
+import moldau.streams.engine.store.Supplied.Place;
+import moldau.streams.engine.store.ValueLayout;
 import moldau.streams.kstream.EmitStrategy;
-import moldau.streams.store.Layout;
-import moldau.streams.store.Supplied;
-import moldau.streams.store.Supplied.Order;
-import moldau.streams.store.Supplied.Place;
 
 /// The two places where the DSL may keep its stores.
 public class BuiltInDslStoreSuppliers {
@@ -50,11 +50,11 @@ public class BuiltInDslStoreSuppliers {
         }
     }
 
-    private static Layout layout(DslStoreFormat format) {
+    private static ValueLayout layout(DslStoreFormat format) {
         return switch (format) {
-            case PLAIN -> Layout.PLAIN;
-            case TIMESTAMPED -> Layout.TIMESTAMPED;
-            case HEADERS -> Layout.HEADERS;
+            case PLAIN -> ValueLayout.PLAIN;
+            case TIMESTAMPED -> ValueLayout.TIMESTAMPED;
+            case HEADERS -> ValueLayout.HEADERS;
         };
     }
 
@@ -71,8 +71,8 @@ public class BuiltInDslStoreSuppliers {
     }
 
     private static SessionBytesStoreSupplier sessions(DslSessionParams params, Place place) {
-        Layout layout = params.storeFormat() == DslStoreFormat.HEADERS
-                ? Layout.AGGREGATED : Layout.PLAIN;
+        ValueLayout layout = params.storeFormat() == DslStoreFormat.HEADERS
+                ? ValueLayout.AGGREGATED : ValueLayout.PLAIN;
         return new Supplied.Sessions(params.name(), place, layout,
                 params.retentionPeriod().toMillis(), order(params.emitStrategy(), true)).marked();
     }

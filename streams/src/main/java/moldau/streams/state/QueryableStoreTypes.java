@@ -1,12 +1,12 @@
 package moldau.streams.state;
 
 import java.util.function.Predicate;
+import moldau.streams.engine.store.Elements;
+import moldau.streams.engine.store.KeyValuesView;
+import moldau.streams.engine.store.SessionsView;
+import moldau.streams.engine.store.WindowsView;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.internals.StateStoreProvider;
-import moldau.streams.store.Elements;
-import moldau.streams.store.KeyValuesView;
-import moldau.streams.store.SessionsView;
-import moldau.streams.store.WindowsView;
 
 /// The kinds of stores that can be read from outside.
 public final class QueryableStoreTypes {

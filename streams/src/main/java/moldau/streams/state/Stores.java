@@ -3,11 +3,11 @@ package moldau.streams.state;
 import java.time.Duration;
 import java.util.Objects;
 import moldau.client.common.serialization.Serde;
-import moldau.streams.store.Builders;
-import moldau.streams.store.Layout;
-import moldau.streams.store.Supplied;
-import moldau.streams.store.Supplied.Order;
-import moldau.streams.store.Supplied.Place;
+import moldau.streams.engine.store.Builders;
+import moldau.streams.engine.store.Supplied;
+import moldau.streams.engine.store.Supplied.Order;
+import moldau.streams.engine.store.Supplied.Place;
+import moldau.streams.engine.store.ValueLayout;
 
 /// Makes stores: first the place where the bytes are, a supplier, then the types, a builder.
 ///
@@ -20,18 +20,18 @@ public final class Stores {
 
     /// On disk.
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
-        return new Supplied.KeyValues(checked(name), Place.DISK, Layout.PLAIN).marked();
+        return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.PLAIN).marked();
     }
 
     /// On disk, for builders of timestamped stores.
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
-        return new Supplied.KeyValues(checked(name), Place.DISK, Layout.TIMESTAMPED).marked();
+        return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.TIMESTAMPED).marked();
     }
 
     /// On disk, for builders of stores with headers.
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStoreWithHeaders(
             String name) {
-        return new Supplied.KeyValues(checked(name), Place.DISK, Layout.HEADERS).marked();
+        return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.HEADERS).marked();
     }
 
     /// On disk, with the values that keys had for so long.
@@ -66,7 +66,7 @@ public final class Stores {
 
     /// In memory.
     public static KeyValueBytesStoreSupplier inMemoryKeyValueStore(String name) {
-        return new Supplied.KeyValues(checked(name), Place.MEMORY, Layout.PLAIN).marked();
+        return new Supplied.KeyValues(checked(name), Place.MEMORY, ValueLayout.PLAIN).marked();
     }
 
     /// In memory, with at most so many entries: the least recently used go.
@@ -84,7 +84,7 @@ public final class Stores {
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
         return windows(name, retentionPeriod, windowSize, retainDuplicates, Place.DISK,
-                Layout.PLAIN);
+                ValueLayout.PLAIN);
     }
 
     /// On disk, for builders of timestamped stores.
@@ -92,7 +92,7 @@ public final class Stores {
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
         return windows(name, retentionPeriod, windowSize, retainDuplicates, Place.DISK,
-                Layout.TIMESTAMPED);
+                ValueLayout.TIMESTAMPED);
     }
 
     /// On disk, for builders of stores with headers.
@@ -100,7 +100,7 @@ public final class Stores {
             String name, Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
         return windows(name, retentionPeriod, windowSize, retainDuplicates, Place.DISK,
-                Layout.HEADERS);
+                ValueLayout.HEADERS);
     }
 
     /// In memory.
@@ -108,11 +108,11 @@ public final class Stores {
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
         return windows(name, retentionPeriod, windowSize, retainDuplicates, Place.MEMORY,
-                Layout.PLAIN);
+                ValueLayout.PLAIN);
     }
 
     private static WindowBytesStoreSupplier windows(String name, Duration retentionPeriod,
-            Duration windowSize, boolean retainDuplicates, Place place, Layout layout) {
+            Duration windowSize, boolean retainDuplicates, Place place, ValueLayout layout) {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         long sizeMs = Millis.of(windowSize, "windowSize");
         if (retentionMs < 0) {
@@ -131,23 +131,23 @@ public final class Stores {
     /// On disk.
     public static SessionBytesStoreSupplier persistentSessionStore(
             String name, Duration retentionPeriod) {
-        return sessions(name, retentionPeriod, Place.DISK, Layout.PLAIN);
+        return sessions(name, retentionPeriod, Place.DISK, ValueLayout.PLAIN);
     }
 
     /// On disk, for builders of stores with headers.
     public static SessionBytesStoreSupplier persistentSessionStoreWithHeaders(
             String name, Duration retentionPeriod) {
-        return sessions(name, retentionPeriod, Place.DISK, Layout.AGGREGATED);
+        return sessions(name, retentionPeriod, Place.DISK, ValueLayout.AGGREGATED);
     }
 
     /// In memory.
     public static SessionBytesStoreSupplier inMemorySessionStore(
             String name, Duration retentionPeriod) {
-        return sessions(name, retentionPeriod, Place.MEMORY, Layout.PLAIN);
+        return sessions(name, retentionPeriod, Place.MEMORY, ValueLayout.PLAIN);
     }
 
     private static SessionBytesStoreSupplier sessions(
-            String name, Duration retentionPeriod, Place place, Layout layout) {
+            String name, Duration retentionPeriod, Place place, ValueLayout layout) {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         if (retentionMs < 0) {
             throw new IllegalArgumentException("retentionPeriod cannot be negative");

@@ -1,3 +1,2 @@
-/// What a topology is made of, before it works: [Blueprint] gathers nodes, stores and topics,
-/// [Plan] says which of them work together, and on which topics of the cluster.
+/// One released name. Topologies are made in `moldau.streams.engine.topology`.
 package moldau.streams.topology;

@@ -32,7 +32,8 @@ public record Census(List<Process> processes) {
     public static Census of(List<Groups.Participant> threads) {
         Map<UUID, List<Groups.Participant>> byProcess = new LinkedHashMap<>();
         for (Groups.Participant each : threads) {
-            byProcess.computeIfAbsent(Claim.read(each.said().userData()).processId(), _ -> new ArrayList<>())
+            byProcess.computeIfAbsent(ThreadSubscription.read(each.said().userData()).processId(),
+                    _ -> new ArrayList<>())
                     .add(each);
         }
         List<Process> processes = new ArrayList<>();
@@ -45,7 +46,7 @@ public record Census(List<Process> processes) {
         Set<TaskId> standby = new TreeSet<>();
         for (Groups.Participant each : threads) {
             if (each.given().userData() == null) continue;
-            Orders orders = Orders.read(each.given().userData());
+            ThreadAssignment orders = ThreadAssignment.read(each.given().userData());
             standby.addAll(orders.standby().keySet());
             List<TopicPartition> partitions = List.copyOf(new TreeSet<>(each.given().partitions()));
             if (partitions.size() != orders.active().size()) {
@@ -55,7 +56,7 @@ public record Census(List<Process> processes) {
                 active.computeIfAbsent(orders.active().get(i), _ -> new TreeSet<>()).add(partitions.get(i));
             }
         }
-        return new Process(id, Claim.read(threads.getFirst().said().userData()).endpoint(),
+        return new Process(id, ThreadSubscription.read(threads.getFirst().said().userData()).endpoint(),
                 threads.getFirst().host(), threads.size(), active, standby);
     }
 

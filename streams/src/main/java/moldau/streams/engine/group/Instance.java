@@ -13,7 +13,7 @@ final class Instance {
     static final long UNKNOWN = Long.MAX_VALUE;
 
     final UUID processId;
-    final List<Worker> workers = new ArrayList<>();
+    final List<ThreadMember> workers = new ArrayList<>();
     final Set<TaskId> active = new TreeSet<>();
     final Set<TaskId> standby = new TreeSet<>();
 
@@ -25,27 +25,27 @@ final class Instance {
         return workers.size();
     }
 
-    boolean runs(Job job) {
-        for (Worker each : workers) if (each.runs(job)) return true;
+    boolean runs(AssignableTask job) {
+        for (ThreadMember each : workers) if (each.runs(job)) return true;
         return false;
     }
 
     /// Records that would have to be applied before the task could run here; [#UNKNOWN] if nobody says
     /// how long its changelogs are.
-    long lag(Job job) {
+    long lag(AssignableTask job) {
         if (!job.isStateful() || runs(job)) return 0;
-        if (job.endOffsetSum() == Job.UNKNOWN) return UNKNOWN;
+        if (job.endOffsetSum() == AssignableTask.UNKNOWN) return UNKNOWN;
         return Math.max(0, job.endOffsetSum() - applied(job));
     }
 
     /// Whether there is some of the task's state here.
-    boolean hasState(Job job) {
+    boolean hasState(AssignableTask job) {
         return runs(job) || applied(job) > 0;
     }
 
-    private long applied(Job job) {
+    private long applied(AssignableTask job) {
         long most = 0;
-        for (Worker each : workers) {
+        for (ThreadMember each : workers) {
             most = Math.max(most, each.claim().offsetSums().getOrDefault(job.id(), 0L));
         }
         return most;

@@ -2,5 +2,5 @@
 /// in their consumer group, and who gets what. Instances of Apache Kafka Streams may be among them,
 /// and may lead.
 ///
-/// Read [moldau.streams.engine.group.Placement] first. Nothing here has threads, a clock or network.
+/// Read [moldau.streams.engine.group.TaskPlacement] first. Nothing here has threads, a clock or network.
 package moldau.streams.engine.group;

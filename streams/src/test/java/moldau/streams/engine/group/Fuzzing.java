@@ -16,11 +16,12 @@ public final class Fuzzing {
     private static final TopicPartition INPUT = new TopicPartition("in", 1);
 
     static final Decoders DECODERS = new Decoders()
-            .add(Decoder.of("claim", Claim::read, new Claim(new UUID(1, 2), "host:1",
-                    Map.of(TASK, Claim.RUNNING), (byte) 3, 0, Map.of("zone", "a")).bytes()).checked())
-            .add(Decoder.of("orders", Orders::read, new Orders(Claim.VERSION, Claim.VERSION, List.of(TASK),
+            .add(Decoder.of("claim", ThreadSubscription::read, new ThreadSubscription(new UUID(1, 2), "host:1",
+                    Map.of(TASK, ThreadSubscription.RUNNING), (byte) 3, 0, Map.of("zone", "a")).bytes()).checked())
+            .add(Decoder.of("orders", ThreadAssignment::read,
+                    new ThreadAssignment(ThreadSubscription.VERSION, ThreadSubscription.VERSION, List.of(TASK),
                     Map.of(TASK, Set.of(INPUT)), Map.of(new HostInfo("host", 1), Set.of(INPUT)), Map.of(),
-                    Orders.NONE, Orders.NEVER).bytes()).checked());
+                    ThreadAssignment.NONE, ThreadAssignment.NEVER).bytes()).checked());
 
     private Fuzzing() {}
 

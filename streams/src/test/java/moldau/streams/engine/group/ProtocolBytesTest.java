@@ -33,33 +33,34 @@ class ProtocolBytesTest {
 
     @Test
     void aClaimIsReadAndWrittenAsKafkaStreamsDoes() {
-        Claim claim = Claim.read(HexFormat.of().parseHex(CLAIM));
+        ThreadSubscription claim = ThreadSubscription.read(HexFormat.of().parseHex(CLAIM));
 
-        assertEquals(new Claim(UUID.fromString("d04740ee-b588-45ad-a959-cf9d5b1ce7db"),
-                "127.0.0.1:19692", Map.of(T1, Claim.RUNNING, T0, 8L), (byte) 3, 0, Map.of()), claim);
-        Claim sameOrder = new Claim(claim.processId(), claim.endpoint(), inOrder(), (byte) 3, 0,
+        assertEquals(new ThreadSubscription(UUID.fromString("d04740ee-b588-45ad-a959-cf9d5b1ce7db"),
+                "127.0.0.1:19692", Map.of(T1, ThreadSubscription.RUNNING, T0, 8L), (byte) 3, 0, Map.of()), claim);
+        ThreadSubscription sameOrder = new ThreadSubscription(claim.processId(), claim.endpoint(), inOrder(), (byte) 3,
+                0,
                 Map.of());
         assertEquals(CLAIM, HexFormat.of().formatHex(sameOrder.bytes()));
     }
 
     private static Map<TaskId, Long> inOrder() {
         var sums = new java.util.LinkedHashMap<TaskId, Long>();
-        sums.put(T1, Claim.RUNNING);
+        sums.put(T1, ThreadSubscription.RUNNING);
         sums.put(T0, 8L);
         return sums;
     }
 
     @Test
     void tagsSurvive() {
-        Claim claim = new Claim(new UUID(1, 2), "", Map.of(), (byte) 0, 4,
+        ThreadSubscription claim = new ThreadSubscription(new UUID(1, 2), "", Map.of(), (byte) 0, 4,
                 Map.of("zone", "a", "rack", ""));
 
-        assertEquals(claim, Claim.read(claim.bytes()));
+        assertEquals(claim, ThreadSubscription.read(claim.bytes()));
     }
 
     @Test
     void ordersAreReadAndWrittenAsKafkaStreamsDoes() {
-        Orders orders = Orders.read(HexFormat.of().parseHex(ORDERS));
+        ThreadAssignment orders = ThreadAssignment.read(HexFormat.of().parseHex(ORDERS));
 
         var in0 = new TopicPartition("mixa.in", 0);
         var in1 = new TopicPartition("mixa.in", 1);
@@ -67,7 +68,7 @@ class ProtocolBytesTest {
         assertEquals(Map.of(T0, Set.of(in0)), orders.standby());
         assertEquals(Map.of(new HostInfo("127.0.0.1", 19693), Set.of(in0),
                 new HostInfo("127.0.0.1", 19692), Set.of(in1)), orders.activeByHost());
-        assertEquals(Orders.NEVER, orders.nextRebalanceMs());
+        assertEquals(ThreadAssignment.NEVER, orders.nextRebalanceMs());
         assertEquals(ORDERS, HexFormat.of().formatHex(orders.bytes()));
     }
 
@@ -75,7 +76,7 @@ class ProtocolBytesTest {
     void ofANewerThreadOnlyItsVersionsAreRead() {
         byte[] newer = HexFormat.of().parseHex("0000000c0000000dffff");
 
-        Claim claim = Claim.read(newer);
+        ThreadSubscription claim = ThreadSubscription.read(newer);
 
         assertEquals(12, claim.version());
         assertEquals(13, claim.latestVersion());
@@ -83,11 +84,11 @@ class ProtocolBytesTest {
 
     @Test
     void othersAreRefused() {
-        assertThrows(Malformed.class, () -> Claim.read(null));
-        assertThrows(Malformed.class, () -> Claim.read(new byte[3]));
-        assertThrows(Malformed.class, () -> Claim.read(HexFormat.of().parseHex("0000000700000007")));
-        assertThrows(Malformed.class, () -> Orders.read(HexFormat.of().parseHex("0000000c0000000c")));
+        assertThrows(Malformed.class, () -> ThreadSubscription.read(null));
+        assertThrows(Malformed.class, () -> ThreadSubscription.read(new byte[3]));
+        assertThrows(Malformed.class, () -> ThreadSubscription.read(HexFormat.of().parseHex("0000000700000007")));
+        assertThrows(Malformed.class, () -> ThreadAssignment.read(HexFormat.of().parseHex("0000000c0000000c")));
         assertThrows(Malformed.class,
-                () -> Orders.read(HexFormat.of().parseHex(ORDERS.substring(0, 90))));
+                () -> ThreadAssignment.read(HexFormat.of().parseHex(ORDERS.substring(0, 90))));
     }
 }

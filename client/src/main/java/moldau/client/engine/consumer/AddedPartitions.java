@@ -1,0 +1,65 @@
+package moldau.client.engine.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import moldau.client.TopicPartition;
+import moldau.client.net.Leaders;
+import moldau.client.net.Links;
+
+/// Looks for partitions that are added to topics while they are read without a group. One thread, the
+/// consumer's.
+public final class AddedPartitions {
+    private final Links links;
+    private final Leaders leaders;
+    private final LinkedBlockingQueue<Runnable> inbox;
+    private final long everyMs;
+    private final Consumer<List<TopicPartition>> found;
+    /// How many partitions were seen, by topic.
+    private final Map<String, Integer> seen = new TreeMap<>();
+    private boolean isAsked;
+    private long askedMs;
+
+    /// @param inbox where answers are put for the consumer's thread
+    /// @param found is told of what was added
+    public AddedPartitions(Links links, Leaders leaders, LinkedBlockingQueue<Runnable> inbox, long everyMs,
+            Consumer<List<TopicPartition>> found) {
+        this.links = links;
+        this.leaders = leaders;
+        this.inbox = inbox;
+        this.everyMs = everyMs;
+        this.found = found;
+    }
+
+    public void watch(String topic, int known) {
+        if (seen.isEmpty()) askedMs = links.nowMs();
+        seen.put(topic, known);
+    }
+
+    public void forget() {
+        seen.clear();
+    }
+
+    /// Asks if it is time.
+    public void look() {
+        if (seen.isEmpty() || isAsked || links.nowMs() - askedMs < everyMs) return;
+        isAsked = true;
+        leaders.look(List.copyOf(seen.keySet())).whenComplete((_, _) -> inbox.add(this::compare));
+    }
+
+    private void compare() {
+        isAsked = false;
+        askedMs = links.nowMs();
+        var added = new ArrayList<TopicPartition>();
+        for (var each : seen.entrySet()) {
+            Leaders.Topic topic = leaders.topic(each.getKey());
+            int count = topic == null ? 0 : topic.partitions();
+            for (int i = each.getValue(); i < count; i++) added.add(new TopicPartition(each.getKey(), i));
+            each.setValue(Math.max(each.getValue(), count));
+        }
+        if (!added.isEmpty()) found.accept(added);
+    }
+}

@@ -1,0 +1,207 @@
+package moldau.client.engine.consumer;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import moldau.base.fault.Malformed;
+import moldau.client.Refused;
+import moldau.client.Shape;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.ControlType;
+import moldau.wire.batch.Records;
+import moldau.wire.message.FetchResponse.AbortedTxn;
+
+/// Batches of one partition that were fetched, opened one at a time as records are asked for. They have the
+/// [Shape] that whoever reads gives them.
+///
+/// Under read_committed the broker sends what was aborted too, with a list of it: a producer's
+/// records are left out from the first offset listed until its abort marker (KIP-98).
+public final class FetchedBatches<R> {
+    private final TopicPartition partition;
+    private final Batches batches;
+    private final long startOffset;
+    private final long endOffset;
+    private final boolean checkCrcs;
+    private final ArrayList<AbortedTxn> aborted;
+    private final Set<Long> aborting = new HashSet<>();
+    private final Shape<R> shape;
+    /// What the batch that is open has from `startOffset` on, and where each lies; `next` is handed out next.
+    private final ArrayList<R> opened = new ArrayList<>();
+    private long[] offsets = new long[16];
+    private int next;
+    /// Why the record after those has no shape; null if there is none such.
+    private RuntimeException shapeless;
+    private long shapelessOffset;
+    private int leaderEpoch = ReadPosition.NO_EPOCH;
+    private long position;
+    private long positionAfterOpened;
+    /// After the batch before; no checksum covers a base offset.
+    private long batchEnd;
+
+    /// @param bytes owned from now on
+    /// @param startOffset records before it are left out
+    /// @param aborted null unless only committed records are wanted
+    public FetchedBatches(TopicPartition partition, ByteBuffer bytes, long startOffset, List<AbortedTxn> aborted,
+            boolean checkCrcs, Shape<R> shape) {
+        this.shape = shape;
+        this.partition = partition;
+        this.startOffset = startOffset;
+        this.checkCrcs = checkCrcs;
+        this.position = startOffset;
+        this.positionAfterOpened = startOffset;
+        this.aborted = new ArrayList<>(aborted == null ? List.of() : aborted);
+        this.aborted.sort((one, two) -> Long.compare(one.firstOffset(), two.firstOffset()));
+        this.endOffset = end(bytes, startOffset);
+        this.batches = new Batches().over(bytes);
+    }
+
+    private static long end(ByteBuffer bytes, long startOffset) {
+        long end = startOffset;
+        var scan = new Batches().over(bytes.duplicate());
+        try {
+            while (scan.next()) end = Math.max(end, scan.batch().nextOffset());
+        } catch (Malformed _) {
+            // Whoever comes to it is told so.
+            end = Math.max(end, startOffset + 1);
+        }
+        return end;
+    }
+
+    /// Where to fetch on.
+    long endOffset() {
+        return endOffset;
+    }
+
+    /// Where the record that comes next is, or would be.
+    public long position() {
+        return position;
+    }
+
+    /// @param records to open batches with; reused
+    /// @return null at the end
+    public R next(Records records) {
+        while (next == opened.size()) {
+            if (shapeless != null) {
+                position = shapelessOffset;
+                throw new Shapeless(shapeless);
+            }
+            position = positionAfterOpened;
+            opened.clear();
+            next = 0;
+            if (!nextBatch()) return null;
+            open(batches.batch(), records);
+        }
+        R record = opened.get(next);
+        boolean isLast = next == opened.size() - 1 && shapeless == null;
+        position = isLast ? positionAfterOpened : offsets[next] + 1;
+        next++;
+        return record;
+    }
+
+    /// Of the batch that the last record was in.
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    /// A record that has no shape, so that nothing after it is read.
+    static final class Shapeless extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final RuntimeException why;
+
+        private Shapeless(RuntimeException why) {
+            super(why.getMessage(), why, false, false);
+            this.why = why;
+        }
+    }
+
+    private boolean nextBatch() {
+        try {
+            return batches.next();
+        } catch (Malformed e) {
+            throw new Refused(Errors.CORRUPT_MESSAGE, partition.toString(),
+                    "what is at offset " + position + " is no batch: " + e.getMessage());
+        }
+    }
+
+    private void open(Batch batch, Records records) {
+        if (batch.baseOffset() < batchEnd) throw corrupt(batch, "others came before it");
+        // Before anything is believed that it says: a damaged one may seem to end before it does.
+        if (checkCrcs && !batch.isIntact()) throw corrupt(batch, "its checksum is wrong");
+        batchEnd = batch.nextOffset();
+        positionAfterOpened = Math.max(position, batch.nextOffset());
+        if (batch.nextOffset() <= startOffset) return;
+        if (batch.isLegacy()) {
+            throw new Refused(Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT, partition.toString(),
+                    "batch at offset " + batch.baseOffset() + " has format " + batch.magic());
+        }
+        if (isLeftOut(batch, records)) return;
+        leaderEpoch = batch.leaderEpoch();
+        try {
+            records.over(batch);
+            long least = batch.baseOffset();
+            while (records.next()) {
+                long offset = records.offset();
+                if (offset < least || offset > batch.lastOffset()) {
+                    throw corrupt(batch, "a record of it at offset " + offset);
+                }
+                least = offset + 1;
+                if (offset >= startOffset && !open(batch, offset, records)) return;
+            }
+        } catch (Malformed e) {
+            throw corrupt(batch, e.getMessage());
+        }
+    }
+
+    private Refused corrupt(Batch batch, String why) {
+        return new Refused(Errors.CORRUPT_MESSAGE, partition.toString(),
+                "batch at offset " + batch.baseOffset() + " is damaged: " + why);
+    }
+
+    private boolean isLeftOut(Batch batch, Records records) {
+        while (!aborted.isEmpty() && aborted.getFirst().firstOffset() <= batch.lastOffset()) {
+            aborting.add(aborted.removeFirst().producerId());
+        }
+        if (batch.isControl()) {
+            if (aborting.contains(batch.producerId()) && isAbort(batch, records)) {
+                aborting.remove(batch.producerId());
+            }
+            return true;
+        }
+        return batch.isTransactional() && aborting.contains(batch.producerId());
+    }
+
+    private boolean isAbort(Batch batch, Records records) {
+        try {
+            records.over(batch);
+            return records.next() && ControlType.of(records.key()) == ControlType.ABORT;
+        } catch (Malformed e) {
+            throw corrupt(batch, e.getMessage());
+        }
+    }
+
+    /// @return whether it has a shape; else nobody will come to those behind it
+    private boolean open(Batch batch, long offset, Records at) {
+        R record;
+        try {
+            record = shape.of(partition, batch, at);
+        } catch (Malformed e) {
+            throw e;
+        } catch (RuntimeException e) {
+            shapeless = e;
+            shapelessOffset = offset;
+            return false;
+        }
+        int index = opened.size();
+        if (index == offsets.length) offsets = Arrays.copyOf(offsets, index * 2);
+        offsets[index] = offset;
+        opened.add(record);
+        return true;
+    }
+}

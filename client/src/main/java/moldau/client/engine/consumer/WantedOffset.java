@@ -1,0 +1,53 @@
+package moldau.client.engine.consumer;
+
+import moldau.client.TopicPartition;
+import moldau.wire.Uuid;
+import moldau.wire.conversation.FetchSession;
+import moldau.wire.message.FetchRequest;
+
+/// From where on a partition is wanted. One thread: the consumer's.
+final class WantedOffset extends FetchSession.Member {
+    final TopicPartition of;
+    private long nextOffset;
+    private int nextEpoch;
+
+    // What was asked last.
+    private long offset = ReadPosition.NOWHERE;
+    private int leaderEpoch;
+    private int bytes;
+
+    /// @param topicId zero if the broker has none
+    WantedOffset(TopicPartition of, Uuid topicId) {
+        super(of.topic(), topicId, of.partition());
+        this.of = of;
+    }
+
+    /// The next request asks for this.
+    void next(long offset, int leaderEpoch) {
+        nextOffset = offset;
+        nextEpoch = leaderEpoch;
+    }
+
+    /// What was asked for.
+    long offset() {
+        return offset;
+    }
+
+    @Override
+    protected boolean note(int bytesMax) {
+        boolean isSame = offset == nextOffset && leaderEpoch == nextEpoch && bytes == bytesMax;
+        offset = nextOffset;
+        leaderEpoch = nextEpoch;
+        bytes = bytesMax;
+        return !isSame;
+    }
+
+    @Override
+    protected FetchRequest.Partition row() {
+        return FetchRequest.Partition.DEFAULT
+                .withPartition(partition())
+                .withCurrentLeaderEpoch(leaderEpoch)
+                .withFetchOffset(offset)
+                .withPartitionMaxBytes(bytes);
+    }
+}

@@ -1,0 +1,138 @@
+package moldau.client.engine.group;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Assignor;
+import moldau.client.TopicPartition;
+
+/// Shares partitions out evenly and leaves as many as possible with those who read them now. The same names and bytes
+/// as in Apache's clients, so that it does not matter who leads.
+public final class StickyAssignment implements Assignor {
+    private static final int NO_GENERATION = -1;
+    private static final int NAME_BYTES_MAX = 249;
+
+    private final boolean isCooperative;
+    private Share last;
+    private int lastGeneration = NO_GENERATION;
+
+    /// @param isCooperative whether members go on reading while the group joins anew; else they tell the leader what
+    ///     they had, since they have given it up by then
+    public StickyAssignment(boolean isCooperative) {
+        this.isCooperative = isCooperative;
+    }
+
+    @Override
+    public String label() {
+        return isCooperative ? "cooperative-sticky" : "sticky";
+    }
+
+    @Override
+    public boolean isCooperative() {
+        return isCooperative;
+    }
+
+    @Override
+    public void assigned(Share share, int generation) {
+        last = share;
+        lastGeneration = generation;
+    }
+
+    /// ```
+    ///   int32 topics | each: int16 length, name, int32 count, int32 partitions... | int32 generation
+    /// ```
+    @Override
+    public byte[] userData() {
+        if (isCooperative || last == null) return null;
+        var byTopic = new TreeMap<String, List<Integer>>();
+        for (TopicPartition each : last.partitions()) {
+            byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
+        }
+        int size = 8;
+        for (var each : byTopic.entrySet()) size += 6 + each.getKey().length() + 4 * each.getValue().size();
+        ByteBuffer out = ByteBuffer.allocate(size).putInt(byTopic.size());
+        byTopic.forEach((topic, partitions) -> {
+            out.putShort((short) topic.length()).put(topic.getBytes(StandardCharsets.ISO_8859_1));
+            out.putInt(partitions.size());
+            for (int each : partitions) out.putInt(each);
+        });
+        return out.putInt(lastGeneration).array();
+    }
+
+    /// What a member had, and in which generation.
+    private record Had(List<TopicPartition> partitions, int generation) {
+        static final Had NOTHING = new Had(List.of(), NO_GENERATION);
+
+        /// @param data as [#userData] writes it; whoever sent what is none is taken to have had nothing
+        static Had read(byte[] data) {
+            if (data == null) return NOTHING;
+            ByteBuffer in = ByteBuffer.wrap(data);
+            var partitions = new ArrayList<TopicPartition>();
+            try {
+                for (int topics = in.getInt(); topics > 0; topics--) {
+                    int length = in.getShort();
+                    if (length < 0 || length > NAME_BYTES_MAX) return NOTHING;
+                    byte[] name = new byte[length];
+                    in.get(name);
+                    String topic = new String(name, StandardCharsets.ISO_8859_1);
+                    for (int count = in.getInt(); count > 0; count--) {
+                        partitions.add(new TopicPartition(topic, in.getInt()));
+                    }
+                }
+                return new Had(partitions, in.hasRemaining() ? in.getInt() : NO_GENERATION);
+            } catch (java.nio.BufferUnderflowException e) {
+                return NOTHING;
+            }
+        }
+    }
+
+    private Had had(Member member) {
+        return isCooperative ? new Had(member.owned(), member.generation()) : Had.read(member.userData());
+    }
+
+    @Override
+    public Plan assign(List<Member> members, Map<String, Integer> counts) {
+        var sorted = new ArrayList<>(members);
+        sorted.sort(null);
+        var balance = new BalancedAssignment(sorted, counts);
+        Map<TopicPartition, String> owners = owners(sorted);
+        owners.forEach(balance::keep);
+        balance.fill();
+        balance.even();
+        var shares = new LinkedHashMap<String, Share>();
+        for (Member each : sorted) {
+            var its = new ArrayList<TopicPartition>(balance.of(each));
+            // Who is to have it gets it once the other has let go, when the group joins anew.
+            if (isCooperative) its.removeIf(one -> isWithAnother(one, each, sorted));
+            its.sort(null);
+            shares.put(each.memberId(), new Share(its, null));
+        }
+        return new Plan(shares, counts);
+    }
+
+    private static boolean isWithAnother(TopicPartition partition, Member member, List<Member> all) {
+        for (Member each : all) if (each != member && each.owned().contains(partition)) return true;
+        return false;
+    }
+
+    /// Who had each partition last. Of two who say so in the same generation neither counts.
+    private Map<TopicPartition, String> owners(List<Member> members) {
+        var owners = new TreeMap<TopicPartition, String>();
+        var generations = new TreeMap<TopicPartition, Integer>();
+        for (Member each : members) {
+            Had had = had(each);
+            for (TopicPartition partition : had.partitions()) {
+                int before = generations.getOrDefault(partition, Integer.MIN_VALUE);
+                if (had.generation() == before) owners.remove(partition);
+                if (had.generation() <= before) continue;
+                owners.put(partition, each.memberId());
+                generations.put(partition, had.generation());
+            }
+        }
+        return owners;
+    }
+}

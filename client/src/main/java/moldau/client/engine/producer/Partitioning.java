@@ -1,0 +1,107 @@
+package moldau.client.engine.producer;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import moldau.base.Random;
+import moldau.base.settings.Settings;
+import moldau.client.Event;
+import moldau.client.Murmur2;
+import moldau.client.config.ProducerSettings;
+import moldau.client.net.Leaders;
+
+/// Which partition a record goes to that names none: its key decides, as with every Kafka client.
+/// Records without a key fill a batch of one partition and then go on to another (KIP-480), rather to
+/// one that takes them fast (KIP-794). Guarded by the lock of [BatchSender].
+public final class Partitioning {
+    private static final String IN_TURNS = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
+
+    private final boolean inTurns;
+    private final boolean ignoresKeys;
+    private final boolean isAdaptive;
+    private final long availableNanos;
+    private final int batchBytes;
+    private final Random random;
+    private final LongSupplier nowNanos;
+    private final Map<String, Sticky> sticky = new HashMap<>();
+
+    /// Where records without a key go for now, and how many bytes went there.
+    private static final class Sticky {
+        int partition = -1;
+        int bytes = Integer.MAX_VALUE;
+    }
+
+    Partitioning(Settings settings, Random random, LongSupplier nowNanos) {
+        inTurns = settings.isGiven(ProducerSettings.PARTITIONER_CLASS);
+        ignoresKeys = settings.get(ProducerSettings.PARTITIONER_IGNORE_KEYS);
+        isAdaptive = settings.get(ProducerSettings.PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE);
+        long availableMs = settings.get(ProducerSettings.PARTITIONER_AVAILABILITY_TIMEOUT_MS);
+        availableNanos = isAdaptive && availableMs > 0
+                ? (availableMs + settings.get(ProducerSettings.LINGER_MS)) * 1_000_000 : Long.MAX_VALUE;
+        batchBytes = Math.max(1, settings.get(ProducerSettings.BATCH_SIZE));
+        this.random = random;
+        this.nowNanos = nowNanos;
+    }
+
+    /// @throws IllegalArgumentException if the settings ask for a class that is not there
+    public static void check(Settings settings) {
+        String wanted = settings.text(ProducerSettings.PARTITIONER_CLASS).orElse(IN_TURNS);
+        if (wanted.equals(IN_TURNS)) return;
+        throw new IllegalArgumentException("partitioner.class " + wanted + " cannot be loaded by this client,"
+                + " which knows " + IN_TURNS + "; name the partition of each record instead");
+    }
+
+    /// @param lanes to partitions of the topic that were written to
+    /// @param size of the record
+    int of(Event event, Leaders.Topic topic, Map<Integer, BatchQueue> lanes, int size) {
+        if (event.partition() >= 0) return event.partition();
+        if (event.key() != null && !ignoresKeys && !inTurns) {
+            return Murmur2.partition(event.key(), topic.partitions());
+        }
+        Sticky here = sticky.computeIfAbsent(event.topic(), _ -> new Sticky());
+        if (inTurns) {
+            here.partition = withLeader(topic, (here.partition + 1) % topic.partitions());
+        } else if (here.bytes >= batchBytes || here.partition >= topic.partitions()) {
+            here.partition = another(topic, lanes);
+            here.bytes = 0;
+        }
+        here.bytes += size;
+        return here.partition;
+    }
+
+    /// One of two at random, the one for which fewer batches wait: so none is flooded, and nobody has to
+    /// compare all.
+    private int another(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
+        int one = available(topic, lanes);
+        if (!isAdaptive) return one;
+        int other = available(topic, lanes);
+        return waiting(lanes.get(other)) < waiting(lanes.get(one)) ? other : one;
+    }
+
+    private static int waiting(BatchQueue lane) {
+        return lane == null ? 0 : lane.ready.size();
+    }
+
+    /// Passes over partitions whose batches have waited for too long; if all have, over none.
+    private int available(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
+        int first = random.below(topic.partitions());
+        if (availableNanos == Long.MAX_VALUE) return withLeader(topic, first);
+        for (int i = 0; i < topic.partitions(); i++) {
+            int partition = (first + i) % topic.partitions();
+            BatchQueue lane = lanes.get(partition);
+            ProducerBatch oldest = lane == null ? null : lane.ready.peekFirst();
+            boolean isStuck = oldest != null && nowNanos.getAsLong() - oldest.bornNanos > availableNanos;
+            if (!isStuck && topic.leader(partition) != Leaders.NOBODY) return partition;
+        }
+        return withLeader(topic, first);
+    }
+
+    /// That one, or the next that somebody leads.
+    private static int withLeader(Leaders.Topic topic, int first) {
+        for (int i = 0; i < topic.partitions(); i++) {
+            int partition = (first + i) % topic.partitions();
+            if (topic.leader(partition) != Leaders.NOBODY) return partition;
+        }
+        return first;
+    }
+}

@@ -1,0 +1,134 @@
+package moldau.client.engine.producer;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import moldau.client.Event;
+import moldau.client.Receipt;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Records;
+import moldau.wire.batch.Sequence;
+
+/// One batch on its way to one partition: filled, built, sent, perhaps sent again. It owns its
+/// bytes until it is answered or given up (B13). Guarded by the lock of [BatchSender].
+final class ProducerBatch {
+    final BatchQueue lane;
+    final long bornNanos;
+    final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final List<Receipt> records = new ArrayList<>();
+    private BatchBuilder builder;
+    private ByteBuffer built;
+    private int builtPlainSize;
+    private long[] timestamps = new long[16];
+    /// Bytes it takes of `buffer.memory`.
+    long bytesHeld;
+    int sequence = Batch.NO_SEQUENCE;
+    int tries;
+    /// It was sent under its number, and nobody said that it was not written: under another number
+    /// it might be written twice.
+    boolean isUncertain;
+    long notBeforeNanos;
+    /// Why it was not written when it was last tried; null if nobody has said no.
+    RuntimeException failure;
+
+    ProducerBatch(BatchQueue lane, BatchBuilder builder, long bornNanos) {
+        this.lane = lane;
+        this.builder = builder.begin();
+        this.bornNanos = bornNanos;
+        this.notBeforeNanos = bornNanos;
+    }
+
+    void append(Event event, long timestampMs, Receipt receipt) {
+        assert built == null : "filled after it was built";
+        int index = records.size();
+        if (index == timestamps.length) timestamps = Arrays.copyOf(timestamps, index * 2);
+        timestamps[index] = timestampMs;
+        builder.append(timestampMs, event.key(), event.value(), event.headers());
+        records.add(receipt);
+    }
+
+    /// Gives the records of this batch, which was built and refused, to two others, and its numbers with
+    /// them. It is done when both are.
+    void splitInto(ProducerBatch first, ProducerBatch second) {
+        assert count() > 1 : "one record cannot be split";
+        try (var read = new Records()) {
+            read.over(new Batch().wrap(built));
+            for (int i = 0; read.next(); i++) {
+                boolean goesFirst = i == 0 || i < count() - 1 && first.plainSize() < builtPlainSize / 2;
+                (goesFirst ? first : second).append(event(read), read.timestamp(), records.get(i));
+            }
+        }
+        first.bytesHeld = bytesHeld * first.count() / count();
+        second.bytesHeld = bytesHeld - first.bytesHeld;
+        first.tries = tries;
+        second.tries = tries;
+        if (hasSequence()) {
+            first.sequence = sequence;
+            second.sequence = Sequence.plus(sequence, first.count());
+        }
+        CompletableFuture.allOf(first.done, second.done).thenRun(() -> done.complete(null));
+    }
+
+    private Event event(Records read) {
+        var record = read.record();
+        return new Event(lane.topic(), lane.partition(), record.timestamp(), record.keyBytes(), record.valueBytes(),
+                record.headers());
+    }
+
+    int count() {
+        return records.size();
+    }
+
+    /// Bytes of the batch before compression.
+    int plainSize() {
+        return builder.plainSize();
+    }
+
+    boolean hasSequence() {
+        return sequence != Batch.NO_SEQUENCE;
+    }
+
+    boolean isBuilt() {
+        return built != null;
+    }
+
+    /// @return the builder, for another batch
+    BatchBuilder build(Head head) {
+        builtPlainSize = builder.plainSize();
+        built = builder.build(head);
+        BatchBuilder free = builder;
+        builder = null;
+        return free;
+    }
+
+    /// Gives a batch that was built another place in the order of another producer.
+    void renumber(long producerId, short producerEpoch, int sequence) {
+        this.sequence = sequence;
+        new Batch().wrap(built).patchProducer(producerId, producerEpoch, sequence);
+    }
+
+    ByteBuffer bytes() {
+        return built;
+    }
+
+    /// Tells everybody. Called without the lock: what follows is not ours.
+    ///
+    /// @param baseOffset -1 if unknown
+    /// @param appendTimeMs -1 if records keep their times
+    void succeed(long baseOffset, long appendTimeMs) {
+        for (int i = 0; i < records.size(); i++) {
+            records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
+                    appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
+        }
+        done.complete(null);
+    }
+
+    void fail(RuntimeException why) {
+        for (int i = 0; i < records.size(); i++) records.get(i).refused(why);
+        done.complete(null);
+    }
+}

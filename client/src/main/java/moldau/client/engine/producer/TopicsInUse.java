@@ -1,0 +1,65 @@
+package moldau.client.engine.producer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.base.settings.Settings;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.config.ProducerSettings;
+import moldau.client.net.Leaders;
+import moldau.client.net.Links;
+
+/// The topics a producer writes to: what is known of them is asked for again in time, so that
+/// partitions added to them are written to, and what is not used any more is forgotten. Callable from
+/// any thread.
+final class TopicsInUse {
+    private final Links links;
+    private final Leaders leaders;
+    private final long everyMs;
+    private final long idleMs;
+    private final Map<String, Long> usedMs = new TreeMap<>();
+    private boolean isWatching;
+    private boolean isClosed;
+
+    TopicsInUse(Links links, Leaders leaders, Settings settings) {
+        this.links = links;
+        this.leaders = leaders;
+        this.everyMs = Math.max(settings.get(ConnectionSettings.METADATA_MAX_AGE_MS),
+                Math.max(1, settings.get(ConnectionSettings.RETRY_BACKOFF_MS)));
+        this.idleMs = settings.get(ProducerSettings.METADATA_MAX_IDLE_MS);
+    }
+
+    synchronized void use(String topic) {
+        usedMs.put(topic, links.nowMs());
+        if (isWatching || isClosed) return;
+        isWatching = true;
+        links.loop().insist(this::askLater);
+    }
+
+    private void askLater() {
+        links.loop().at(links.nowNanos() + everyMs * 1_000_000, this::ask);
+    }
+
+    private void ask() {
+        List<String> inUse = inUse();
+        if (inUse.isEmpty()) return;
+        leaders.look(inUse).whenComplete((_, _) -> askLater());
+    }
+
+    /// Nobody watches any more if there is none.
+    private synchronized List<String> inUse() {
+        if (isClosed) usedMs.clear();
+        for (String each : List.copyOf(usedMs.keySet())) {
+            if (links.nowMs() - usedMs.get(each) <= idleMs) continue;
+            usedMs.remove(each);
+            leaders.forget(each);
+        }
+        isWatching = !usedMs.isEmpty();
+        return new ArrayList<>(usedMs.keySet());
+    }
+
+    synchronized void close() {
+        isClosed = true;
+    }
+}

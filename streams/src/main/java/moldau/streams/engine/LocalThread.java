@@ -1,9 +1,0 @@
-package moldau.streams.engine;
-
-import java.util.Set;
-import moldau.streams.TaskMetadata;
-import moldau.streams.ThreadMetadata;
-
-record LocalThread(String threadName, String threadState, Set<TaskMetadata> activeTasks,
-        Set<TaskMetadata> standbyTasks, String consumerClientId, String restoreConsumerClientId,
-        Set<String> producerClientIds, String adminClientId) implements ThreadMetadata {}

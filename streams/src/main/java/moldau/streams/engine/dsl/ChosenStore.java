@@ -1,0 +1,97 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Map;
+import moldau.streams.engine.topology.ByConfig;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.VersionedBytesStoreSupplier;
+
+/// The store of an operation's result: what the program asked for, completed by the application's
+/// settings, which are known only when it starts.
+final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
+    /// Makes the builder of one kind of store.
+    interface Kind {
+        StoreBuilder<?> builder(StoreSettings settings);
+    }
+
+    private final String name;
+    private final Kind kind;
+    private final boolean isVersioned;
+    private boolean caching;
+    private boolean logging;
+    private Map<String, String> topicConfig;
+
+    /// @param asked for by the program
+    /// @param caches whether the store may have a cache
+    ChosenStore(String name, Materialized<?, ?, ?> asked, boolean caches, Kind kind) {
+        this.name = name;
+        this.kind = kind;
+        this.isVersioned = asked.storeSupplier() instanceof VersionedBytesStoreSupplier;
+        this.caching = caches && !isVersioned && asked.cachingEnabled();
+        this.logging = asked.loggingEnabled();
+        this.topicConfig = Map.copyOf(asked.topicConfig());
+    }
+
+    /// Whether rows are kept with their history.
+    boolean isVersioned() {
+        return isVersioned;
+    }
+
+    @Override
+    public StoreBuilder<?> builder(Map<String, ?> applicationConfigs) {
+        StoreBuilder<?> builder = kind.builder(StoreSettings.of(applicationConfigs));
+        if (caching) {
+            builder.withCachingEnabled();
+        } else {
+            builder.withCachingDisabled();
+        }
+        return logging ? builder.withLoggingEnabled(topicConfig) : builder.withLoggingDisabled();
+    }
+
+    @Override
+    public StateStore build() {
+        return builder(Map.of()).build();
+    }
+
+    @Override
+    public ChosenStore withCachingEnabled() {
+        caching = !isVersioned;
+        return this;
+    }
+
+    @Override
+    public ChosenStore withCachingDisabled() {
+        caching = false;
+        return this;
+    }
+
+    @Override
+    public ChosenStore withLoggingEnabled(Map<String, String> config) {
+        logging = true;
+        topicConfig = Map.copyOf(config);
+        return this;
+    }
+
+    @Override
+    public ChosenStore withLoggingDisabled() {
+        logging = false;
+        topicConfig = Map.of();
+        return this;
+    }
+
+    @Override
+    public Map<String, String> logConfig() {
+        return topicConfig;
+    }
+
+    @Override
+    public boolean loggingEnabled() {
+        return logging;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+}

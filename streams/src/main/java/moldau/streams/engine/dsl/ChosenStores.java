@@ -1,0 +1,126 @@
+package moldau.streams.engine.dsl;
+
+import java.time.Duration;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.DslStoreFormat;
+import moldau.streams.kstream.EmitStrategy;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.DslKeyValueParams;
+import moldau.streams.state.DslSessionParams;
+import moldau.streams.state.DslStoreSuppliers;
+import moldau.streams.state.DslWindowParams;
+import moldau.streams.state.HeadersBytesStoreSupplier;
+import moldau.streams.state.KeyValueBytesStoreSupplier;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.SessionBytesStoreSupplier;
+import moldau.streams.state.SessionStore;
+import moldau.streams.state.StoreSupplier;
+import moldau.streams.state.Stores;
+import moldau.streams.state.VersionedBytesStoreSupplier;
+import moldau.streams.state.WindowBytesStoreSupplier;
+import moldau.streams.state.WindowStore;
+
+/// Stores of results, one method for each kind of table.
+final class ChosenStores {
+    /// How results of windows are emitted and kept.
+    ///
+    /// @param sizeMs from the start of a window to its end
+    /// @param neededMs how long a window may still change or be read
+    record Windowing(long sizeMs, long neededMs, boolean isSliding, EmitStrategy emitStrategy) {
+        /// Results that are emitted once are not held back, except that aligned windows still are in
+        /// the cache: so they are found even when the time has jumped past their retention.
+        private boolean caches() {
+            return emitStrategy.type() != EmitStrategy.StrategyType.ON_WINDOW_CLOSE
+                    || sizeMs > 0 && !isSliding;
+        }
+    }
+
+    private ChosenStores() {
+    }
+
+    /// Rows by key.
+    static <K, V> ChosenStore rows(
+            String name, Materialized<K, V, KeyValueStore<Bytes, byte[]>> asked,
+            Serde<K> keySerde, Serde<V> valueSerde) {
+        return new ChosenStore(name, asked, true, settings -> {
+            KeyValueBytesStoreSupplier supplier =
+                    (KeyValueBytesStoreSupplier) asked.storeSupplier();
+            if (supplier == null) {
+                supplier = suppliers(asked, settings).keyValueStore(
+                        new DslKeyValueParams(name, settings.format()));
+            }
+            if (supplier instanceof VersionedBytesStoreSupplier versioned) {
+                return Stores.versionedKeyValueStoreBuilder(versioned, keySerde, valueSerde);
+            }
+            return hasHeaders(supplier, settings)
+                    ? Stores.timestampedKeyValueStoreWithHeadersBuilder(
+                            supplier, keySerde, valueSerde)
+                    : Stores.timestampedKeyValueStoreBuilder(supplier, keySerde, valueSerde);
+        });
+    }
+
+    /// Results by key and window. Those that are emitted once, when the window closes, need no
+    /// cache.
+    static <K, V> ChosenStore windows(
+            String name, Materialized<K, V, WindowStore<Bytes, byte[]>> asked, Windowing windowing,
+            Serde<K> keySerde, Serde<V> valueSerde) {
+        long retentionMs = retentionMs(name, asked, windowing.neededMs);
+        return new ChosenStore(name, asked, windowing.caches(), settings -> {
+            WindowBytesStoreSupplier supplier =
+                    (WindowBytesStoreSupplier) asked.storeSupplier();
+            if (supplier == null) {
+                supplier = suppliers(asked, settings).windowStore(new DslWindowParams(name,
+                        Duration.ofMillis(retentionMs), Duration.ofMillis(windowing.sizeMs), false,
+                        windowing.emitStrategy, windowing.isSliding, settings.format()));
+            }
+            return hasHeaders(supplier, settings)
+                    ? Stores.timestampedWindowStoreWithHeadersBuilder(
+                            supplier, keySerde, valueSerde)
+                    : Stores.timestampedWindowStoreBuilder(supplier, keySerde, valueSerde);
+        });
+    }
+
+    /// Results by key and session.
+    static <K, V> ChosenStore sessions(
+            String name, Materialized<K, V, SessionStore<Bytes, byte[]>> asked,
+            Windowing windowing, Serde<K> keySerde, Serde<V> valueSerde) {
+        long retentionMs = retentionMs(name, asked, windowing.neededMs);
+        return new ChosenStore(name, asked, windowing.caches(), settings -> {
+            SessionBytesStoreSupplier supplier =
+                    (SessionBytesStoreSupplier) asked.storeSupplier();
+            if (supplier == null) {
+                supplier = suppliers(asked, settings).sessionStore(new DslSessionParams(name,
+                        Duration.ofMillis(retentionMs), windowing.emitStrategy,
+                        settings.format() == DslStoreFormat.HEADERS
+                                ? DslStoreFormat.HEADERS : DslStoreFormat.PLAIN));
+            }
+            return hasHeaders(supplier, settings)
+                    ? Stores.sessionStoreWithHeadersBuilder(supplier, keySerde, valueSerde)
+                    : Stores.sessionStoreBuilder(supplier, keySerde, valueSerde);
+        });
+    }
+
+    private static DslStoreSuppliers suppliers(
+            Materialized<?, ?, ? extends StateStore> asked, StoreSettings settings) {
+        return asked.dslStoreSuppliers() != null
+                ? asked.dslStoreSuppliers() : settings.suppliers();
+    }
+
+    private static boolean hasHeaders(StoreSupplier<?> supplier, StoreSettings settings) {
+        return supplier instanceof HeadersBytesStoreSupplier
+                || settings.format() == DslStoreFormat.HEADERS;
+    }
+
+    private static long retentionMs(
+            String name, Materialized<?, ?, ? extends StateStore> asked, long neededMs) {
+        long retentionMs = asked.retention() == null ? neededMs : asked.retention().toMillis();
+        if (retentionMs < neededMs) {
+            throw new IllegalArgumentException("The retention period of the store " + name + " must"
+                    + " be no smaller than what its windows and their grace need. Got "
+                    + retentionMs + " ms, need " + neededMs + " ms");
+        }
+        return retentionMs;
+    }
+}

@@ -1,0 +1,100 @@
+package moldau.streams.engine.dsl;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.common.serialization.Serde;
+import moldau.streams.kstream.Aggregator;
+import moldau.streams.kstream.Initializer;
+import moldau.streams.kstream.KTable;
+import moldau.streams.processor.ConnectedStoreProvider;
+
+/// Puts an aggregation over several grouped streams together: a processor for each of them, all
+/// with one store, and one that takes their updates.
+///
+/// @param <KR> key of the result
+final class Cogrouping<K, KR, VOut> {
+    /// Makes the rows of each stream. They differ by its aggregator only.
+    interface Kind<K, KR, VOut> {
+        <V> Rows<KR, VOut> rows(Fold<K, V, VOut> fold, ChosenStore store);
+    }
+
+    private final Map<GroupedFlow<K, ?>, Aggregator<? super K, ?, VOut>> parts;
+    private final Initializer<VOut> initializer;
+    private final String askedName;
+    private final ChosenStore store;
+    private Long closesAfterMs;
+
+    Cogrouping(
+            Map<GroupedFlow<K, ?>, Aggregator<? super K, ?, VOut>> parts,
+            Initializer<VOut> initializer, String askedName, ChosenStore store) {
+        this.parts = parts;
+        this.initializer = initializer;
+        this.askedName = askedName;
+        this.store = store;
+    }
+
+    /// The result is windowed and takes late records for so long.
+    Cogrouping<K, KR, VOut> closingAfter(long graceMs) {
+        closesAfterMs = graceMs;
+        return this;
+    }
+
+    KTable<KR, VOut> table(
+            Kind<K, KR, VOut> kind, Serde<KR> keySerde, Serde<VOut> valueSerde, String queryable) {
+        Map<GroupedFlow<K, ?>, GraphPlace<K, ?>> gathered = new LinkedHashMap<>();
+        Set<String> sources = new HashSet<>();
+        parts.keySet().forEach(part -> {
+            GraphPlace<K, ?> place = part.gathered(store.name());
+            gathered.put(part, place);
+            sources.addAll(place.sources());
+        });
+        Graph graph = gathered.values().iterator().next().graph();
+        graph.copartition(sources);
+        List<Rows<KR, VOut>> all = new ArrayList<>();
+        List<GraphStep> steps = new ArrayList<>();
+        gathered.forEach((part, place) -> {
+            String name = graph.names.suffixed(
+                    askedName, "-cogroup-agg-" + steps.size(), "COGROUPKSTREAM-AGGREGATE-");
+            Rows<KR, VOut> rows = rows(kind, parts.get(part));
+            all.add(rows);
+            steps.add(place.then(name, GraphStep.Effect.NONE, (ConnectedStoreProvider) rows, null, null)
+                    .step());
+        });
+        String merge = graph.names.suffixed(askedName, "-cogroup-merge", "COGROUPKSTREAM-MERGE-");
+        GraphStep step = graph.add(steps, new GraphStep(merge, GraphPlace.worker(merge, Stateless.pass())));
+        if (closesAfterMs != null) {
+            step.closesAfter(closesAfterMs);
+        }
+        return new TableFlow<>(new GraphPlace<>(graph, step, merge, sources, keySerde, valueSerde),
+                queryable, new Together<>(all));
+    }
+
+    @SuppressWarnings("unchecked")
+    private <V> Rows<KR, VOut> rows(
+            Kind<K, KR, VOut> kind, Aggregator<? super K, ?, VOut> aggregator) {
+        return kind.rows(Fold.of(initializer, (Aggregator<? super K, V, VOut>) aggregator), store);
+    }
+
+    /// Rows that several processors change in one store.
+    private record Together<K, V>(List<Rows<K, V>> parts) implements Rows<K, V> {
+        @Override
+        public boolean sendOldValues(boolean force) {
+            parts.forEach(part -> part.sendOldValues(force));
+            return true;
+        }
+
+        @Override
+        public RowLookup.Source<K, V> lookups() {
+            return parts.getFirst().lookups();
+        }
+
+        @Override
+        public boolean isVersioned() {
+            return parts.getFirst().isVersioned();
+        }
+    }
+}

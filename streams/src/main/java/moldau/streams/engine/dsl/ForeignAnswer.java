@@ -1,0 +1,53 @@
+package moldau.streams.engine.dsl;
+
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Answers a new reference with the foreign row as it is now.
+record ForeignAnswer<KO, VO, K>(RowLookup.Source<KO, VO> rows)
+        implements ProcessorSupplier<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> {
+    @Override
+    public Processor<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> get() {
+        return new Answering();
+    }
+
+    private final class Answering
+            implements Processor<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> {
+        private ProcessorContext<K, Reference.Answer<VO>> next;
+        private RowLookup<KO, VO> foreign;
+
+        @Override
+        public void init(ProcessorContext<K, Reference.Answer<VO>> context) {
+            next = context;
+            foreign = rows.open(context);
+        }
+
+        @Override
+        public void process(Record<K, Reference.Keyed<KO, K>> record) {
+            Reference<K> reference = record.value().reference();
+            KO foreignKey = record.value().foreignKey();
+            ValueAndTimestamp<VO> row = foreignKey == null ? null : foreign.get(foreignKey);
+            boolean isAnswered = switch (reference.kind()) {
+                case FORGET -> false;
+                case FORGET_AND_ANSWER, KEEP_AND_ANSWER -> true;
+                case KEEP_AND_ANSWER_IF_FOUND -> row != null;
+            };
+            if (!isAnswered) {
+                return;
+            }
+            VO value = row == null || reference.kind().isForgotten() ? null : row.value();
+            long timestamp = row == null
+                    ? record.timestamp() : Math.max(record.timestamp(), row.timestamp());
+            next.forward(record.withValue(new Reference.Answer<>(
+                    reference.hash(), value, reference.partition())).withTimestamp(timestamp));
+        }
+
+        @Override
+        public void close() {
+            foreign.close();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Arrays;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.kstream.ValueJoiner;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Joins answers of the foreign table with the rows that asked. An answer to a row that has changed
+/// meanwhile is dropped: there will be another one.
+///
+/// @param topic of references, which serializers are told
+/// @param valueSerde of the left table; null for the application's default
+record ForeignResolve<K, V, VO, VR>(
+        RowLookup.Source<K, V> rows, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+        boolean isLeft, String topic, Serde<V> valueSerde)
+        implements ProcessorSupplier<K, Reference.Answer<VO>, K, VR> {
+    @Override
+    public Processor<K, Reference.Answer<VO>, K, VR> get() {
+        return new Resolving();
+    }
+
+    private final class Resolving implements Processor<K, Reference.Answer<VO>, K, VR> {
+        private ProcessorContext<K, VR> next;
+        private RowLookup<K, V> left;
+        private Serializer<V> values;
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public void init(ProcessorContext<K, VR> context) {
+            next = context;
+            left = rows.open(context);
+            values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
+                    .serializer();
+        }
+
+        @Override
+        public void process(Record<K, Reference.Answer<VO>> record) {
+            ValueAndTimestamp<V> row = left.get(record.key());
+            V value = row == null ? null : row.value();
+            byte[] hash = value == null ? null
+                    : Murmur3.hash(values.serialize(topic, record.headers(), value));
+            if (!Arrays.equals(hash, record.value().hash())) {
+                ((NodeContext) next).dropped();
+                return;
+            }
+            VO foreign = record.value().value();
+            VR result = foreign == null && (!isLeft || value == null)
+                    ? null : joiner.apply(value, foreign);
+            next.forward(record.withValue(result));
+        }
+
+        @Override
+        public void close() {
+            left.close();
+        }
+    }
+}

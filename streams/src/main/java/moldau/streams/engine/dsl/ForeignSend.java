@@ -1,0 +1,108 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Arrays;
+import java.util.function.BiFunction;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+
+/// Tells the foreign table which of its rows the rows of the left table refer to.
+///
+/// @param topic of references, which serializers are told
+/// @param keySerde of the foreign table; null for the application's default
+/// @param valueSerde of the left table; null for the application's default
+record ForeignSend<K, V, KO>(
+        Rows<K, V> rows, BiFunction<? super K, ? super V, ? extends KO> extractor, boolean isLeft,
+        String topic, Serde<KO> keySerde, Serde<V> valueSerde)
+        implements ProcessorSupplier<K, Change<V>, KO, Reference<K>> {
+
+    @Override
+    public Processor<K, Change<V>, KO, Reference<K>> get() {
+        return new Sending(rows.isVersioned());
+    }
+
+    private final class Sending implements Processor<K, Change<V>, KO, Reference<K>> {
+        private final boolean isVersioned;
+        private ProcessorContext<KO, Reference<K>> next;
+        private Serializer<KO> keys;
+        private Serializer<V> values;
+
+        private Sending(boolean isVersioned) {
+            this.isVersioned = isVersioned;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public void init(ProcessorContext<KO, Reference<K>> context) {
+            next = context;
+            keys = (keySerde != null ? keySerde : (Serde<KO>) context.keySerde()).serializer();
+            values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
+                    .serializer();
+        }
+
+        @Override
+        public void process(Record<K, Change<V>> record) {
+            Change<V> change = record.value();
+            if (isVersioned && !change.isLatest()) {
+                ((NodeContext) next).dropped();
+                return;
+            }
+            if (change.newValue() == null && change.oldValue() == null) {
+                return;
+            }
+            KO oldKey = foreignKey(record.key(), change.oldValue());
+            KO newKey = foreignKey(record.key(), change.newValue());
+            if (isLeft) {
+                sendLeft(record, oldKey, newKey);
+            } else {
+                sendInner(record, oldKey, newKey);
+            }
+        }
+
+        private KO foreignKey(K key, V value) {
+            return value == null ? null : extractor.apply(key, value);
+        }
+
+        /// Every row has a result, also without a foreign key: then nobody keeps the reference.
+        private void sendLeft(Record<K, Change<V>> record, KO oldKey, KO newKey) {
+            if (oldKey != null && !isSame(oldKey, newKey)) {
+                send(record, oldKey, Reference.Kind.FORGET);
+            }
+            send(record, newKey, Reference.Kind.KEEP_AND_ANSWER);
+        }
+
+        private void sendInner(Record<K, Change<V>> record, KO oldKey, KO newKey) {
+            if (newKey == null) {
+                if (record.value().newValue() != null) {
+                    ((NodeContext) next).dropped();
+                }
+                if (oldKey != null) {
+                    send(record, oldKey, Reference.Kind.FORGET_AND_ANSWER);
+                }
+            } else if (oldKey != null && !isSame(oldKey, newKey)) {
+                send(record, oldKey, Reference.Kind.FORGET);
+                // The old result is gone: null has to be sent if there is no new one.
+                send(record, newKey, Reference.Kind.KEEP_AND_ANSWER);
+            } else {
+                send(record, newKey, Reference.Kind.KEEP_AND_ANSWER_IF_FOUND);
+            }
+        }
+
+        private boolean isSame(KO oldKey, KO newKey) {
+            return newKey != null && Arrays.equals(
+                    keys.serialize(topic, oldKey), keys.serialize(topic, newKey));
+        }
+
+        private void send(Record<K, Change<V>> record, KO foreignKey, Reference.Kind kind) {
+            V value = record.value().newValue();
+            byte[] hash = value == null ? null
+                    : Murmur3.hash(values.serialize(topic, record.headers(), value));
+            next.forward(record.withKey(foreignKey).withValue(new Reference<>(
+                    hash, kind, record.key(), ((NodeContext) next).origin().partition())));
+        }
+    }
+}

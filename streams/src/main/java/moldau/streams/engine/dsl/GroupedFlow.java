@@ -1,0 +1,124 @@
+package moldau.streams.engine.dsl;
+
+import static moldau.streams.engine.dsl.GraphPlace.first;
+
+import java.util.Objects;
+import java.util.Set;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serdes;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Aggregator;
+import moldau.streams.kstream.CogroupedKStream;
+import moldau.streams.kstream.Initializer;
+import moldau.streams.kstream.KGroupedStream;
+import moldau.streams.kstream.KTable;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.kstream.Named;
+import moldau.streams.kstream.Reducer;
+import moldau.streams.kstream.SessionWindowedKStream;
+import moldau.streams.kstream.SessionWindows;
+import moldau.streams.kstream.SlidingWindows;
+import moldau.streams.kstream.TimeWindowedKStream;
+import moldau.streams.kstream.Window;
+import moldau.streams.kstream.Windows;
+import moldau.streams.state.KeyValueStore;
+
+/// A grouped stream as programs handle it.
+final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
+    private final GraphPlace<K, V> at;
+    private final boolean hasNewKeys;
+    private final String askedTopic;
+    /// Kept for further aggregations if the program gave its topic a name.
+    private GraphStep repartition;
+
+    /// @param askedTopic name for the repartition topic, if the program gave one
+    GroupedFlow(GraphPlace<K, V> at, boolean hasNewKeys, String askedTopic) {
+        this.at = at;
+        this.hasNewKeys = hasNewKeys;
+        this.askedTopic = askedTopic;
+    }
+
+    GraphPlace<K, V> at() {
+        return at;
+    }
+
+    /// The records of each key in one partition: repartitioned if they may not be.
+    GraphPlace<K, V> gathered(String storeName) {
+        if (!hasNewKeys) {
+            return at;
+        }
+        Repartition part = Repartition.of(at.names(), first(askedTopic, storeName),
+                at.keySerde(), at.valueSerde());
+        if (repartition == null || askedTopic == null) {
+            repartition = part.step();
+        }
+        return at.repartitioned(at.graph().add(at.step(), repartition));
+    }
+
+    @Override
+    public KTable<K, Long> count(
+            Named named, Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized) {
+        return fold(Fold.count(), "AGGREGATE", named, materialized, Serdes.Long());
+    }
+
+    @Override
+    public KTable<K, V> reduce(
+            Reducer<V> reducer, Named named,
+            Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
+        Objects.requireNonNull(reducer, "reducer can't be null");
+        return fold(Fold.of(reducer), "REDUCE", named, materialized, at.valueSerde());
+    }
+
+    @Override
+    public <VOut> KTable<K, VOut> aggregate(
+            Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
+            Named named, Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        return fold(Fold.of(initializer, aggregator), "AGGREGATE", named, materialized, null);
+    }
+
+    /// @param valueSerde of the result, if the program gives none
+    private <A> KTable<K, A> fold(
+            Fold<K, V, A> fold, String kind, Named named,
+            Materialized<K, A, KeyValueStore<Bytes, byte[]>> asked, Serde<A> valueSerde) {
+        Objects.requireNonNull(named, "named can't be null");
+        Objects.requireNonNull(asked, "materialized can't be null");
+        String prefix = "KSTREAM-" + kind + "-";
+        Serde<K> keys = first(asked.keySerde(), at.keySerde());
+        Serde<A> values = first(asked.valueSerde(), valueSerde);
+        String store = at.names().store(asked.storeName(), prefix);
+        String name = at.names().processor(named, prefix);
+        FoldedRows<K, V, A> rows =
+                new FoldedRows<>(fold, ChosenStores.rows(store, asked, keys, values));
+        return new TableFlow<>(gathered(store).then(name, GraphStep.Effect.NONE, rows, keys, values),
+                asked.storeName(), rows);
+    }
+
+    @Override
+    public <W extends Window> TimeWindowedKStream<K, V> windowedBy(Windows<W> windows) {
+        return new WindowedFlow<>(this, TimeOrSliding.of(windows));
+    }
+
+    @Override
+    public TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows) {
+        return new WindowedFlow<>(this, TimeOrSliding.of(windows));
+    }
+
+    @Override
+    public SessionWindowedKStream<K, V> windowedBy(SessionWindows windows) {
+        return new SessionFlow<>(this, windows);
+    }
+
+    @Override
+    public <VOut> CogroupedKStream<K, VOut> cogroup(
+            Aggregator<? super K, ? super V, VOut> aggregator) {
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        return new CogroupedFlow<K, VOut>().cogroup(this, aggregator);
+    }
+
+    /// Sources of the group before it is repartitioned.
+    Set<String> sources() {
+        return at.sources();
+    }
+}

@@ -1,0 +1,141 @@
+package moldau.streams.engine.dsl;
+
+import static moldau.streams.engine.dsl.GraphPlace.first;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.topology.TopologyDraft;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.errors.TopologyException;
+import moldau.streams.kstream.Consumed;
+import moldau.streams.kstream.GlobalKTable;
+import moldau.streams.kstream.KStream;
+import moldau.streams.kstream.KTable;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.StoreBuilder;
+
+/// What a program has asked for so far. The beginning of all streams and tables, and the end, where
+/// they become a topology.
+public final class Program {
+    private final Graph graph = new Graph();
+
+    /// Reads topics as one stream.
+    public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
+        Objects.requireNonNull(topics, "topics can't be null");
+        if (topics.isEmpty()) {
+            throw new TopologyException("You must provide at least one topic");
+        }
+        return stream(new LinkedHashSet<>(topics), null, consumed);
+    }
+
+    /// Reads all topics whose names match as one stream.
+    public <K, V> KStream<K, V> stream(Pattern pattern, Consumed<K, V> consumed) {
+        Objects.requireNonNull(pattern, "topicPattern can't be null");
+        return stream(Set.of(), pattern, consumed);
+    }
+
+    private <K, V> KStream<K, V> stream(
+            Set<String> topics, Pattern pattern, Consumed<K, V> consumed) {
+        Objects.requireNonNull(consumed, "consumed can't be null");
+        String name = graph.names.processor(consumed.name(), "KSTREAM-SOURCE-");
+        GraphStep step = graph.add(
+                graph.root, new StreamSource(name, topics, pattern, consumed).step());
+        return new Flow<>(new GraphPlace<>(graph, step, name, Set.of(name), consumed.keySerde(),
+                consumed.valueSerde()), false);
+    }
+
+    /// Reads a topic as a table.
+    public <K, V> KTable<K, V> table(
+            String topic, Consumed<K, V> consumed,
+            Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
+        Source<K, V> source = new Source<>(graph, topic, consumed, materialized);
+        GraphStep step = source.read(false);
+        return new TableFlow<>(new GraphPlace<>(graph, step, source.worker, Set.of(source.reader),
+                source.keySerde, source.valueSerde), materialized.storeName(), source.rows);
+    }
+
+    /// Reads a topic as a table of which every instance has all rows.
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Consumed<K, V> consumed,
+            Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
+        Source<K, V> source = new Source<>(graph, topic, consumed, materialized);
+        source.rows.store().withLoggingDisabled();
+        source.rows.lookups();
+        source.read(true);
+        return new GlobalTable<>(source.rows.store().name(), materialized.storeName());
+    }
+
+    /// Names and rows of a table that is read from a topic.
+    private static final class Source<K, V> {
+        private final Graph graph;
+        private final String topic;
+        private final Consumed<K, V> consumed;
+        private final Serde<K> keySerde;
+        private final Serde<V> valueSerde;
+        private final SourceRows<K, V> rows;
+        private final String reader;
+        private final String worker;
+
+        private Source(
+                Graph graph, String topic, Consumed<K, V> asked,
+                Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
+            Objects.requireNonNull(topic, "topic can't be null");
+            Objects.requireNonNull(asked, "consumed can't be null");
+            Objects.requireNonNull(materialized, "materialized can't be null");
+            this.graph = graph;
+            this.topic = topic;
+            this.keySerde = first(asked.keySerde(), materialized.keySerde());
+            this.valueSerde = first(asked.valueSerde(), materialized.valueSerde());
+            this.consumed = asked.withKeySerde(keySerde).withValueSerde(valueSerde);
+            String store = graph.names.store(materialized.storeName(), topic + "-");
+            this.reader = graph.names.suffixed(asked.name(), "-source", "KSTREAM-SOURCE-");
+            this.worker = graph.names.processor(asked.name(), "KTABLE-SOURCE-");
+            this.rows = new SourceRows<>(
+                    ChosenStores.rows(store, materialized, keySerde, valueSerde),
+                    materialized.storeName() != null);
+        }
+
+        private GraphStep read(boolean isGlobal) {
+            return graph.add(graph.root,
+                    new TableSource(reader, worker, topic, consumed, rows, isGlobal).step());
+        }
+    }
+
+    /// Adds a store that processors can be connected to.
+    public void addStateStore(StoreBuilder<?> builder) {
+        Objects.requireNonNull(builder, "builder can't be null");
+        graph.add(graph.root, new GraphStep(
+                builder.name(), (blueprint, _) -> blueprint.addStateStore(builder)));
+    }
+
+    /// Adds a store that every instance fills for itself from all partitions of a topic.
+    public <KIn, VIn> void addGlobalStore(
+            StoreBuilder<?> builder, String topic, Consumed<KIn, VIn> consumed,
+            ProcessorSupplier<KIn, VIn, Void, Void> supplier) {
+        Objects.requireNonNull(builder, "storeBuilder can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
+        Objects.requireNonNull(supplier, "stateUpdateSupplier can't be null");
+        builder.withLoggingDisabled();
+        String reader = graph.names.suffixed(consumed.name(), "-source", "KSTREAM-SOURCE-");
+        String worker = graph.names.processor(consumed.name(), "KTABLE-SOURCE-");
+        graph.add(graph.root, new GraphStep(worker, (blueprint, _) -> blueprint.addGlobalStore(builder,
+                new TopologyNode.Source(reader, List.of(topic), null, StreamSource.reading(consumed)),
+                new TopologyNode.Worker(worker, supplier, List.of(reader)))));
+    }
+
+    /// Writes what is new since the last call.
+    ///
+    /// @param properties with `topology.optimization`; null for none
+    public void build(TopologyDraft blueprint, Properties properties) {
+        graph.build(blueprint, Optimization.of(properties));
+    }
+}

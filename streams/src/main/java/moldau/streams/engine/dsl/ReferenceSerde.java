@@ -1,0 +1,64 @@
+package moldau.streams.engine.dsl;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import moldau.client.common.errors.SerializationException;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.TakesDefaults;
+
+/// `i8 version` (1; +0x80 without a hash), `i8 kind`, 16 bytes hash, primary key, `i32 partition`.
+/// Version 0 has no partition; it is read only.
+final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
+    static final int HASH_SIZE = 16;
+    static final int NO_HASH = 0x80;
+    private static final int VERSION = 1;
+
+    private Serde<K> keySerde;
+
+    /// @param keySerde of the left table; null for the application's default
+    ReferenceSerde(Serde<K> keySerde) {
+        this.keySerde = keySerde;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
+        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde : keySerde;
+    }
+
+    @Override
+    public Serializer<Reference<K>> serializer() {
+        return new Wrapped.Writer<>(this, (topic, headers, data) -> {
+            byte[] key = Wrapped.bytes(keySerde, topic, headers, data.primaryKey());
+            int hashSize = data.hash() == null ? 0 : HASH_SIZE;
+            ByteBuffer bytes =
+                    ByteBuffer.allocate(2 + hashSize + key.length + Integer.BYTES);
+            bytes.put((byte) (data.hash() == null ? VERSION | NO_HASH : VERSION));
+            bytes.put((byte) data.kind().ordinal());
+            if (data.hash() != null) {
+                bytes.put(data.hash());
+            }
+            return bytes.put(key).putInt(data.partition()).array();
+        });
+    }
+
+    @Override
+    public Deserializer<Reference<K>> deserializer() {
+        return new Wrapped.Reader<>(this, (topic, headers, data) -> {
+            int version = data[0] & 0x7f;
+            if (version > VERSION) {
+                throw new SerializationException("A reference in " + topic + " has version "
+                        + version + "; this library reads up to " + VERSION);
+            }
+            int keyAt = 2 + ((data[0] & NO_HASH) == 0 ? HASH_SIZE : 0);
+            int end = data.length - (version == 0 ? 0 : Integer.BYTES);
+            K key = Wrapped.object(
+                    keySerde, topic, headers, Arrays.copyOfRange(data, keyAt, end));
+            return new Reference<>(keyAt == 2 ? null : Arrays.copyOfRange(data, 2, keyAt),
+                    Reference.Kind.values()[data[1]], key,
+                    version == 0 ? null : (Integer) ByteBuffer.wrap(data).getInt(end));
+        });
+    }
+}

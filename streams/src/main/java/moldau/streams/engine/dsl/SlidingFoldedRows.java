@@ -1,0 +1,224 @@
+package moldau.streams.engine.dsl;
+
+import java.util.HashSet;
+import java.util.Set;
+import moldau.streams.KeyValue;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.kstream.SlidingWindows;
+import moldau.streams.kstream.Window;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.internals.TimeWindow;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// The values of each key in each sliding window, folded into one row.
+///
+/// Only results are stored, not records. Each record has a window that ends with it (its left one)
+/// and one that begins right after it (its right one), as far as other records lie in them. So a
+/// new record at time t, with difference d,
+/// - is added to all windows that hold it,
+/// - gets a left window `[t-d, t]`: what lies in it is the result of the window that ended before,
+/// - gets a right window `[t+1, t+1+d]`: what lies in it is the result of the latest window around
+///   t without the record itself,
+/// - and is the first one in the right window of the record before it, if nothing was there yet.
+final class SlidingFoldedRows<K, V, A>
+        implements TimeOrSliding.WindowedRows<K, A>,
+                ProcessorSupplier<K, V, Windowed<K>, Change<A>> {
+    private final Fold<K, V, A> fold;
+    private final SlidingWindows windows;
+    private final boolean whenClosed;
+    private final ChosenStore store;
+    private boolean sendsOldValues;
+
+    /// @param whenClosed emits each window once, when it closes
+    SlidingFoldedRows(
+            Fold<K, V, A> fold, SlidingWindows windows, boolean whenClosed, ChosenStore store) {
+        this.fold = fold;
+        this.windows = windows;
+        this.whenClosed = whenClosed;
+        this.store = store;
+    }
+
+    @Override
+    public boolean sendOldValues(boolean force) {
+        sendsOldValues = true;
+        return true;
+    }
+
+    @Override
+    public RowLookup.Source<Windowed<K>, A> lookups() {
+        return new WindowLookup<>(store.name());
+    }
+
+    @Override
+    public boolean isVersioned() {
+        return false;
+    }
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return Set.of(store);
+    }
+
+    @Override
+    public Processor<K, V, Windowed<K>, Change<A>> get() {
+        return new Folding();
+    }
+
+    /// What is known of the windows around a record.
+    private final class Around {
+        final Set<Long> starts = new HashSet<>();
+        /// Result of the latest window that ended before the record.
+        ValueAndTimestamp<A> before;
+        /// Result of the latest window that holds the record, without it.
+        ValueAndTimestamp<A> latest;
+        /// Time of the record before; null if there is none in reach.
+        Long previous;
+    }
+
+    private final class Folding implements Processor<K, V, Windowed<K>, Change<A>> {
+        private final long difference = windows.timeDifferenceMs();
+        private NodeContext task;
+        private WindowRows<K, A> rows;
+        private WindowResults<K, A> results;
+        private long streamTime = -1;
+
+        @Override
+        public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
+            task = (NodeContext) context;
+            rows = WindowRows.of(context, store.name());
+            results = new WindowResults<>(context, rows, whenClosed, sendsOldValues);
+        }
+
+        @Override
+        public void process(Record<K, V> record) {
+            if (record.key() == null || record.value() == null) {
+                task.dropped();
+                return;
+            }
+            streamTime = Math.max(streamTime, record.timestamp());
+            long closeTime = streamTime - windows.gracePeriodMs();
+            if (record.timestamp() + difference < closeTime) {
+                task.dropped();
+                return;
+            }
+            if (record.timestamp() < difference) {
+                addEarly(record, closeTime);
+                return;
+            }
+            add(record, closeTime);
+            results.emitClosed(record, closeTime, difference, true);
+        }
+
+        private void add(Record<K, V> record, long closeTime) {
+            long timestamp = record.timestamp();
+            Around around = new Around();
+            boolean hasLeft = false;
+            try (KeyValueIterator<Windowed<K>, ValueAndTimestamp<A>> found = rows.latestFirst(
+                    record.key(), Math.max(0, timestamp - 2 * difference), timestamp + 1)) {
+                while (found.hasNext()) {
+                    KeyValue<Windowed<K>, ValueAndTimestamp<A>> row = found.next();
+                    long start = row.key.window().start();
+                    around.starts.add(start);
+                    if (start > timestamp) {
+                        continue;
+                    }
+                    if (start + difference < timestamp) {
+                        around.before = row.value;
+                        around.previous = row.value.timestamp();
+                        break;
+                    }
+                    update(record, row.key.window(), row.value, closeTime);
+                    if (start + difference > timestamp) {
+                        around.latest = around.latest == null ? row.value : around.latest;
+                    } else {
+                        hasLeft = true;
+                        if (row.value.timestamp() == timestamp) {
+                            // A record of this time made all windows already.
+                            return;
+                        }
+                        around.previous = row.value.timestamp();
+                    }
+                }
+            }
+            addToRightOfPrevious(record, around, closeTime);
+            if (!hasLeft) {
+                boolean hasOthers =
+                        around.previous != null && around.previous >= timestamp - difference;
+                ValueAndTimestamp<A> others = hasOthers ? around.before : null;
+                update(record, new TimeWindow(timestamp - difference, timestamp), others,
+                        closeTime);
+            }
+            addRight(record, around);
+        }
+
+        /// Before time d there is no left window for each record: one window, `[0, d]`, stands for
+        /// all of them.
+        private void addEarly(Record<K, V> record, long closeTime) {
+            long timestamp = record.timestamp();
+            Around around = new Around();
+            ValueAndTimestamp<A> first = null;
+            try (KeyValueIterator<Windowed<K>, ValueAndTimestamp<A>> found =
+                    rows.earliestFirst(record.key(), 0, timestamp + 1)) {
+                while (found.hasNext()) {
+                    KeyValue<Windowed<K>, ValueAndTimestamp<A>> row = found.next();
+                    long start = row.key.window().start();
+                    around.starts.add(start);
+                    if (start == 0) {
+                        first = row.value;
+                        around.previous = row.value.timestamp() < timestamp
+                                ? (Long) row.value.timestamp() : null;
+                    } else if (start <= timestamp) {
+                        around.latest = row.value;
+                        update(record, row.key.window(), row.value, closeTime);
+                    }
+                }
+            }
+            if (around.latest == null) {
+                around.latest = first;
+            }
+            addRight(record, around);
+            addToRightOfPrevious(record, around, closeTime);
+            update(record, new TimeWindow(0, difference), first, closeTime);
+        }
+
+        private void addToRightOfPrevious(Record<K, V> record, Around around, long closeTime) {
+            if (around.previous == null) {
+                return;
+            }
+            long start = around.previous + 1;
+            if (!around.starts.contains(start) && start + difference >= record.timestamp()) {
+                update(record, new TimeWindow(start, start + difference), null, closeTime);
+            }
+        }
+
+        private void addRight(Record<K, V> record, Around around) {
+            long start = record.timestamp() + 1;
+            ValueAndTimestamp<A> others = around.latest;
+            if (!around.starts.contains(start) && others != null
+                    && others.timestamp() > record.timestamp()) {
+                results.put(record, new TimeWindow(start, start + difference),
+                        new Change<>(others.value(), null), others.timestamp());
+            }
+        }
+
+        /// @param row result of the window without the record; null if it is the first one
+        private void update(
+                Record<K, V> record, Window window, ValueAndTimestamp<A> row, long closeTime) {
+            if (window.end() < closeTime) {
+                task.dropped();
+                return;
+            }
+            A oldResult = row == null ? fold.initial() : row.value();
+            long timestamp = row == null
+                    ? record.timestamp() : Math.max(record.timestamp(), row.timestamp());
+            A result = fold.add(record.key(), record.value(), oldResult);
+            results.put(record, window, new Change<>(result, oldResult), timestamp);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Set;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Rows that are read from a stream of updates. They are stored if the program asked for it or if
+/// anything below needs old values or looks rows up.
+final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, Change<V>> {
+    private final ChosenStore store;
+    private boolean isStored;
+    private boolean sendsOldValues;
+
+    SourceRows(ChosenStore store, boolean isStored) {
+        this.store = store;
+        this.isStored = isStored;
+    }
+
+    @Override
+    public boolean sendOldValues(boolean force) {
+        if (force || isStored) {
+            isStored = true;
+            sendsOldValues = true;
+        }
+        return sendsOldValues;
+    }
+
+    @Override
+    public RowLookup.Source<K, V> lookups() {
+        isStored = true;
+        return RowLookup.stored(store.name());
+    }
+
+    @Override
+    public boolean isVersioned() {
+        return store.isVersioned();
+    }
+
+    ChosenStore store() {
+        return store;
+    }
+
+    boolean isStored() {
+        return isStored;
+    }
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return isStored ? Set.of(store) : Set.of();
+    }
+
+    @Override
+    public Processor<K, V, K, Change<V>> get() {
+        return isStored ? new Storing() : new Passing();
+    }
+
+    /// Without a store: every record is an update of a row nobody remembers.
+    private final class Passing implements Processor<K, V, K, Change<V>> {
+        private ProcessorContext<K, Change<V>> next;
+
+        @Override
+        public void init(ProcessorContext<K, Change<V>> context) {
+            next = context;
+        }
+
+        @Override
+        public void process(Record<K, V> record) {
+            if (record.key() == null) {
+                ((NodeContext) next).dropped();
+                return;
+            }
+            next.forward(record.withValue(new Change<>(record.value(), null)));
+        }
+    }
+
+    private final class Storing implements Processor<K, V, K, Change<V>> {
+        private NodeContext task;
+        private RowStore<K, V> rows;
+        private Updates<K, V> updates;
+
+        @Override
+        public void init(ProcessorContext<K, Change<V>> context) {
+            task = (NodeContext) context;
+            rows = RowStore.of(context, store.name());
+            updates = new Updates<>(context, rows.store(), sendsOldValues);
+        }
+
+        /// The later record counts, even if its timestamp is older.
+        @Override
+        public void process(Record<K, V> record) {
+            if (record.key() == null) {
+                task.dropped();
+                return;
+            }
+            ValueAndTimestamp<V> old = sendsOldValues ? rows.get(record.key()) : null;
+            long replaced = rows.put(record.key(), record.value(), record.timestamp());
+            if (replaced != RowStore.NOT_PUT) {
+                updates.send(record, record.key(), new Change<>(record.value(),
+                        old == null ? null : old.value(), replaced == RowStore.LATEST),
+                        record.timestamp());
+            }
+        }
+    }
+}

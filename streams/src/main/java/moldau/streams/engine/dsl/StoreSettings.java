@@ -1,0 +1,54 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Locale;
+import java.util.Map;
+import moldau.client.common.config.ConfigException;
+import moldau.client.common.config.NamedClass;
+import moldau.streams.DslStoreFormat;
+import moldau.streams.state.BuiltInDslStoreSuppliers;
+import moldau.streams.state.DslStoreSuppliers;
+
+/// What the application's settings say of stores that the program did not choose itself.
+record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
+    private static final String SUPPLIERS = "dsl.store.suppliers.class";
+    private static final String TYPE = "default.dsl.store";
+    private static final String FORMAT = "dsl.store.format";
+
+    static StoreSettings of(Map<String, ?> settings) {
+        return new StoreSettings(suppliers(settings), format(settings.get(FORMAT)));
+    }
+
+    private static DslStoreSuppliers suppliers(Map<String, ?> settings) {
+        Object named = settings.get(SUPPLIERS);
+        if (named != null) {
+            DslStoreSuppliers suppliers = NamedClass.instance(
+                    NamedClass.of(SUPPLIERS, named, DslStoreSuppliers.class));
+            suppliers.configure(settings);
+            return suppliers;
+        }
+        Object type = settings.get(TYPE);
+        if (type == null ? isRocksDbThere() : type.equals("rocksDB")) {
+            return BuiltInDslStoreSuppliers.ROCKS_DB;
+        }
+        // Nobody asked for a disk, and the changelogs keep what is in memory.
+        if (type == null || type.equals("in_memory")) {
+            return BuiltInDslStoreSuppliers.IN_MEMORY;
+        }
+        throw new ConfigException(TYPE, type, "it is rocksDB or in_memory");
+    }
+
+    /// Whether the program brought the library along. Looked for, not loaded.
+    private static boolean isRocksDbThere() {
+        ClassLoader loader = StoreSettings.class.getClassLoader();
+        return loader.getResource("org/rocksdb/RocksDB.class") != null;
+    }
+
+    private static DslStoreFormat format(Object value) {
+        String format = value == null ? "DEFAULT" : value.toString().toUpperCase(Locale.ROOT);
+        return switch (format) {
+            case "DEFAULT" -> DslStoreFormat.TIMESTAMPED;
+            case "HEADERS" -> DslStoreFormat.HEADERS;
+            default -> throw new ConfigException(FORMAT, value, "it is DEFAULT or HEADERS");
+        };
+    }
+}

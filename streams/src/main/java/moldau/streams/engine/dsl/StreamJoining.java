@@ -1,0 +1,143 @@
+package moldau.streams.engine.dsl;
+
+import static moldau.streams.engine.dsl.GraphPlace.first;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import moldau.client.common.serialization.Serde;
+import moldau.streams.DslStoreFormat;
+import moldau.streams.kstream.EmitStrategy;
+import moldau.streams.kstream.JoinWindows;
+import moldau.streams.kstream.KStream;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.kstream.StreamJoined;
+import moldau.streams.kstream.ValueJoinerWithKey;
+import moldau.streams.state.DslKeyValueParams;
+import moldau.streams.state.DslStoreSuppliers;
+import moldau.streams.state.DslWindowParams;
+import moldau.streams.state.Stores;
+import moldau.streams.state.WindowBytesStoreSupplier;
+
+/// Puts a join of two streams together: names, stores and steps.
+///
+/// @param isLeft whether records of the left stream have a result alone
+/// @param isRight whether records of the right stream have a result alone
+record StreamJoining<K, V1, V2, VOut>(
+        ValueJoinerWithKey<? super K, ? super V1, ? super V2, ? extends VOut> joiner,
+        JoinWindows windows, StreamJoined<K, V1, V2> asked, boolean isLeft, boolean isRight) {
+
+    StreamJoining {
+        Objects.requireNonNull(joiner, "joiner can't be null");
+        Objects.requireNonNull(windows, "windows can't be null");
+        Objects.requireNonNull(asked, "streamJoined can't be null");
+    }
+
+    KStream<K, VOut> join(Flow<K, V1> leftFlow, Flow<K, V2> rightFlow) {
+        Objects.requireNonNull(rightFlow, "otherStream can't be null");
+        GraphPlace<K, V1> left = leftFlow.forJoin(
+                suffixed("-left"), asked.keySerde(), asked.valueSerde());
+        GraphPlace<K, V2> right = rightFlow.forJoin(
+                suffixed("-right"), asked.keySerde(), asked.otherValueSerde());
+        Set<String> sources = left.copartitionedWith(List.of(right));
+        Graph graph = left.graph();
+        Names names = graph.names;
+        String leftWindowed = names.suffixed(asked.name(), "-this-windowed", "KSTREAM-WINDOWED-");
+        String rightWindowed = names.suffixed(asked.name(), "-other-windowed", "KSTREAM-WINDOWED-");
+        String leftGenerated =
+                names.processor(isRight ? "KSTREAM-OUTERTHIS-" : "KSTREAM-JOINTHIS-");
+        String rightGenerated =
+                names.processor(isLeft ? "KSTREAM-OUTEROTHER-" : "KSTREAM-JOINOTHER-");
+        String leftSuffix = isRight ? "-outer-this-join" : "-this-join";
+        String rightSuffix = isLeft ? "-outer-other-join" : "-other-join";
+        String merge = names.suffixed(asked.name(), "-merge", "KSTREAM-MERGE-");
+
+        ChosenStore leftStore = window(storeName(leftGenerated, leftSuffix), left.valueSerde(),
+                left.keySerde(), asked.thisStoreSupplier());
+        ChosenStore rightStore = window(storeName(rightGenerated, rightSuffix),
+                right.valueSerde(), right.keySerde(), asked.otherStoreSupplier());
+        StreamJoin.Side leftSide = new StreamJoin.Side(
+                windowed(left, leftWindowed, leftStore.name()),
+                first(suffixed(leftSuffix), leftGenerated), leftStore, isLeft);
+        StreamJoin.Side rightSide = new StreamJoin.Side(
+                windowed(right, rightWindowed, rightStore.name()),
+                first(suffixed(rightSuffix), rightGenerated), rightStore, isRight);
+        ChosenStore unmatched = isLeft || isRight
+                ? unmatched(leftGenerated, left, right.valueSerde()) : null;
+        StreamJoin<K, V1, V2, VOut> part = new StreamJoin<>(
+                leftSide, rightSide, merge, windows, joiner, unmatched);
+        GraphStep step = graph.add(List.of(left.step(), right.step()), part.step());
+        return new Flow<>(
+                new GraphPlace<>(graph, step, merge, sources, asked.keySerde(), null), false);
+    }
+
+    private String suffixed(String suffix) {
+        return asked.name() == null ? null : asked.name() + suffix;
+    }
+
+    private String storeName(String generated, String suffix) {
+        return (asked.storeName() == null ? generated : asked.storeName() + suffix) + "-store";
+    }
+
+    private static <K, V> GraphStep windowed(GraphPlace<K, V> place, String name, String store) {
+        return place.graph().add(place.step(),
+                new GraphStep(name, GraphPlace.worker(name, StreamJoin.window(store))));
+    }
+
+    private Materialized<?, ?, ?> logging() {
+        Materialized<K, Object, ?> options = Materialized.with(null, null);
+        return asked.loggingEnabled()
+                ? options.withLoggingEnabled(asked.topicConfig()) : options.withLoggingDisabled();
+    }
+
+    private DslStoreSuppliers suppliers(StoreSettings settings) {
+        return first(asked.dslStoreSuppliers(), settings.suppliers());
+    }
+
+    /// Keeps all records of a side, also several of one key and time.
+    private <V> ChosenStore window(
+            String name, Serde<V> valueSerde, Serde<K> keySerde, WindowBytesStoreSupplier given) {
+        if (given != null) {
+            check(given);
+        }
+        Duration retention = Duration.ofMillis(windows.size() + windows.gracePeriodMs());
+        return new ChosenStore(given != null ? given.name() : name, logging(), false, settings ->
+                Stores.windowStoreBuilder(given != null ? given
+                        : suppliers(settings).windowStore(new DslWindowParams(name, retention,
+                                Duration.ofMillis(windows.size()), true,
+                                EmitStrategy.onWindowUpdate(), false, DslStoreFormat.PLAIN)),
+                        keySerde, valueSerde));
+    }
+
+    private void check(WindowBytesStoreSupplier given) {
+        if (!given.retainDuplicates()) {
+            throw new IllegalArgumentException("The StoreSupplier must set retainDuplicates=true,"
+                    + " found retainDuplicates=false");
+        }
+        if (given.windowSize() != windows.size()
+                || given.retentionPeriod() != windows.size() + windows.gracePeriodMs()) {
+            throw new IllegalArgumentException("Window settings mismatch. WindowBytesStoreSupplier"
+                    + " settings " + given.name() + " must match JoinWindows settings: " + windows);
+        }
+    }
+
+    /// Keeps records that have no partner yet.
+    private ChosenStore unmatched(
+            String leftGenerated, GraphPlace<K, V1> left, Serde<V2> rightValueSerde) {
+        String number = leftGenerated.substring(leftGenerated.lastIndexOf('-') + 1);
+        String name = (asked.storeName() == null ? "KSTREAM-OUTERSHARED-" + number
+                : asked.storeName() + (isRight ? "-outer-shared-join" : "-left-shared-join"))
+                + "-store";
+        return new ChosenStore(name, logging(), false, settings -> {
+            boolean inMemory = asked.dslStoreSuppliers() == null
+                    && asked.thisStoreSupplier() != null
+                    && !asked.thisStoreSupplier().get().persistent();
+            return Stores.keyValueStoreBuilder(inMemory ? Stores.inMemoryKeyValueStore(name)
+                    : suppliers(settings).keyValueStore(
+                            new DslKeyValueParams(name, DslStoreFormat.PLAIN)),
+                    new UnmatchedKeySerde<>(left.keySerde()),
+                    new UnmatchedValuesSerde<>(left.valueSerde(), rightValueSerde));
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package moldau.streams.engine.dsl;
+
+import moldau.streams.KeyValue;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.kstream.JoinWindows;
+import moldau.streams.kstream.ValueJoinerWithKey;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.WindowStore;
+import moldau.streams.state.WindowStoreIterator;
+
+/// A stream joined with itself, with one store. The results come in the order in which two sides
+/// with two stores would give them: new with old, then old with new, and the record with itself
+/// where its time belongs.
+///
+/// @param retentionMs how long the store keeps records
+record StreamSelfJoin<K, V, VOut>(
+        JoinWindows windows,
+        ValueJoinerWithKey<? super K, ? super V, ? super V, ? extends VOut> joiner,
+        String store, long retentionMs) implements ProcessorSupplier<K, V, K, VOut> {
+
+    @Override
+    public Processor<K, V, K, VOut> get() {
+        return new Joining();
+    }
+
+    private final class Joining implements Processor<K, V, K, VOut> {
+        private ProcessorContext<K, VOut> next;
+        private WindowStore<K, V> records;
+        private long streamTime = -1;
+
+        @Override
+        public void init(ProcessorContext<K, VOut> context) {
+            next = context;
+            records = context.getStateStore(store);
+        }
+
+        @Override
+        public void process(Record<K, V> record) {
+            if (record.key() == null || record.value() == null) {
+                ((NodeContext) next).dropped();
+                return;
+            }
+            long timestamp = record.timestamp();
+            streamTime = Math.max(streamTime, timestamp);
+            try (WindowStoreIterator<V> before =
+                    around(record, windows.beforeMs, windows.afterMs)) {
+                while (before.hasNext()) {
+                    KeyValue<Long, V> other = before.next();
+                    emit(record, record.value(), other.value, other.key);
+                }
+            }
+            // A record too late for the store would not have met itself there.
+            boolean meetsItself = timestamp > streamTime - retentionMs + 1;
+            try (WindowStoreIterator<V> before =
+                    around(record, windows.afterMs, windows.beforeMs)) {
+                while (before.hasNext()) {
+                    KeyValue<Long, V> other = before.next();
+                    if (meetsItself && other.key > timestamp) {
+                        emit(record, record.value(), record.value(), timestamp);
+                        meetsItself = false;
+                    }
+                    emit(record, other.value, record.value(), other.key);
+                }
+            }
+            if (meetsItself) {
+                emit(record, record.value(), record.value(), timestamp);
+            }
+        }
+
+        private WindowStoreIterator<V> around(Record<K, V> record, long beforeMs, long afterMs) {
+            return records.fetch(record.key(), Math.max(0, record.timestamp() - beforeMs),
+                    Math.max(0, record.timestamp() + afterMs));
+        }
+
+        private void emit(Record<K, V> record, V left, V right, long otherTimestamp) {
+            next.forward(record.withValue((VOut) joiner.apply(record.key(), left, right))
+                    .withTimestamp(Math.max(record.timestamp(), otherTimestamp)));
+        }
+    }
+}

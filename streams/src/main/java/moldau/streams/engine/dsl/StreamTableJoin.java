@@ -1,0 +1,146 @@
+package moldau.streams.engine.dsl;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import moldau.client.common.serialization.Serde;
+import moldau.streams.engine.store.Changelog;
+import moldau.streams.engine.store.StoreBuild;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.engine.task.RecordOrigin;
+import moldau.streams.engine.topology.TopologyDraft;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.kstream.KeyValueMapper;
+import moldau.streams.kstream.ValueJoinerWithStreamAndMappedKey;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Joins each record of a stream with the row that a table has for it at that moment. Updates of
+/// the table have no result of their own.
+///
+/// @param <KT> key of the table
+final class StreamTableJoin<K, V, KT, VT, VOut>
+        implements GraphStep.Part, ProcessorSupplier<K, V, K, VOut> {
+    private final String name;
+    private final RowLookup.Source<KT, VT> rows;
+    private final KeyValueMapper<? super K, ? super V, ? extends KT> mapper;
+    private final ValueJoinerWithStreamAndMappedKey<? super K, ? super KT, ? super V, ? super VT,
+            ? extends VOut> joiner;
+    private final boolean isLeft;
+    /// Null if records are joined at once.
+    private Waiting<K, V> waiting;
+
+    /// How long records wait, and where.
+    private record Waiting<K, V>(long graceMs, StoreBuilder<WaitingRecords<K, V>> store) {
+    }
+
+    /// @param isLeft whether records without a row have a result
+    StreamTableJoin(
+            String name, RowLookup.Source<KT, VT> rows,
+            KeyValueMapper<? super K, ? super V, ? extends KT> mapper,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super KT, ? super V, ? super VT,
+                    ? extends VOut> joiner,
+            boolean isLeft) {
+        this.name = name;
+        this.rows = rows;
+        this.mapper = mapper;
+        this.joiner = joiner;
+        this.isLeft = isLeft;
+    }
+
+    /// Lets records wait for the table, which may be behind but knows how it was at their time.
+    void waits(Duration grace, Rows<?, ?> table, Serde<K> keySerde, Serde<V> valueSerde) {
+        if (!table.isVersioned()) {
+            throw new IllegalArgumentException(
+                    "KTable must be versioned to use a grace period in a stream table join.");
+        }
+        String store = name + "-Buffer";
+        waiting = new Waiting<>(grace.toMillis(), new StoreBuild<>(store, Changelog.COMPACTED,
+                build -> new WaitingRecords<>(
+                        store, build.loggingEnabled(), keySerde, valueSerde)));
+    }
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return waiting == null ? Set.of() : Set.of(waiting.store);
+    }
+
+    GraphStep step() {
+        return new GraphStep(name, GraphStep.Effect.NONE, isLeft, this);
+    }
+
+    @Override
+    public void write(TopologyDraft blueprint, List<String> parents) {
+        blueprint.add(new TopologyNode.Worker(name, this, parents));
+        rows.stores().forEach(store -> blueprint.connect(name, store));
+    }
+
+    @Override
+    public Processor<K, V, K, VOut> get() {
+        return new Joining();
+    }
+
+    private final class Joining implements Processor<K, V, K, VOut> {
+        private ProcessorContext<K, VOut> next;
+        private RowLookup<KT, VT> table;
+        private WaitingRecords<K, V> buffer;
+        private long streamTime = -1;
+
+        @Override
+        public void init(ProcessorContext<K, VOut> context) {
+            next = context;
+            table = rows.open(context);
+            buffer = waiting == null ? null : context.getStateStore(waiting.store.name());
+        }
+
+        @Override
+        public void process(Record<K, V> record) {
+            KT key = record.value() == null ? null : mapper.apply(record.key(), record.value());
+            if (record.value() == null || key == null && !isLeft) {
+                ((NodeContext) next).dropped();
+                return;
+            }
+            if (buffer == null) {
+                join(record, key);
+            } else {
+                joinLater(record, key);
+            }
+        }
+
+        private void joinLater(Record<K, V> record, KT key) {
+            streamTime = Math.max(streamTime, record.timestamp());
+            long due = streamTime - waiting.graceMs;
+            if (record.timestamp() < due || record.key() == null) {
+                join(record, key);
+                return;
+            }
+            NodeContext task = (NodeContext) next;
+            buffer.add(record, task.origin());
+            buffer.takeUntil(due, (waited, origin) -> {
+                RecordOrigin current = task.origin();
+                task.origin(origin);
+                join(waited, mapper.apply(waited.key(), waited.value()));
+                task.origin(current);
+            });
+        }
+
+        private void join(Record<K, V> record, KT key) {
+            ValueAndTimestamp<VT> row = key == null ? null
+                    : table.isVersioned() ? table.get(key, record.timestamp()) : table.get(key);
+            if (row != null || isLeft) {
+                VOut joined = joiner.apply(
+                        record.key(), key, record.value(), row == null ? null : row.value());
+                next.forward(record.withValue(joined));
+            }
+        }
+
+        @Override
+        public void close() {
+            table.close();
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package moldau.streams.engine.dsl;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.store.Releasing;
+import moldau.streams.engine.store.RestoresRecords;
+import moldau.streams.engine.store.StoreContext;
+import moldau.streams.engine.task.RecordOrigin;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+
+/// Updates of a table that are held back: one for each key, in the order of the time at which the
+/// key was first seen. In memory; the changelog has what is there at each commit.
+final class SuppressBuffer<K, V> implements StateStore, Releasing, RestoresRecords {
+    /// Takes an update that leaves the buffer.
+    interface Taker<K, V> {
+        void take(K key, Change<V> change, RecordOrigin origin);
+    }
+
+    /// Where an update stands: by time, then by the key's bytes.
+    private record Slot(long time, Bytes key) implements Comparable<Slot> {
+        @Override
+        public int compareTo(Slot other) {
+            int byTime = Long.compare(time, other.time);
+            return byTime != 0 ? byTime : key.compareTo(other.key);
+        }
+    }
+
+    /// Says in the changelog how values are written.
+    private static final byte VERSION = 3;
+
+    private final String name;
+    private final boolean logging;
+    private Serde<K> keySerde;
+    private Serde<V> valueSerde;
+    private final Map<Bytes, Slot> slots = new HashMap<>();
+    private final TreeMap<Slot, HeldUpdate> updates = new TreeMap<>();
+    private final Set<Bytes> changed = new LinkedHashSet<>();
+    private StoreContext context;
+    private long size;
+    private boolean isOpen;
+
+    /// @param keySerde null for the application's default
+    /// @param valueSerde null for the application's default
+    SuppressBuffer(String name, boolean logging, Serde<K> keySerde, Serde<V> valueSerde) {
+        this.name = name;
+        this.logging = logging;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public void init(StateStoreContext stateStoreContext, StateStore root) {
+        context = (StoreContext) stateStoreContext;
+        keySerde = keySerde != null ? keySerde : (Serde<K>) context.keySerde();
+        valueSerde = valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde();
+        context.register(root, this);
+        isOpen = true;
+    }
+
+    /// Adds an update. One that waits for the same key gives it its place.
+    void put(long time, K key, Change<V> change, RecordOrigin origin) {
+        Bytes keyBytes = place(key);
+        byte[] oldValue = bytes(change.oldValue());
+        Slot slot = slots.get(keyBytes);
+        byte[] prior = slot == null ? oldValue : updates.get(slot).prior();
+        put(slot != null ? slot : new Slot(time, keyBytes),
+                new HeldUpdate(origin, prior, oldValue, bytes(change.newValue())));
+        if (logging) {
+            changed.add(keyBytes);
+        }
+    }
+
+    private Bytes place(K key) {
+        return Bytes.wrap(keySerde.serializer().serialize(context.changelog(name), key));
+    }
+
+    private byte[] bytes(V value) {
+        return value == null
+                ? null : valueSerde.serializer().serialize(context.changelog(name), value);
+    }
+
+    private V value(byte[] bytes) {
+        return bytes == null
+                ? null : valueSerde.deserializer().deserialize(context.changelog(name), bytes);
+    }
+
+    private void put(Slot slot, HeldUpdate update) {
+        slots.put(slot.key, slot);
+        HeldUpdate before = updates.put(slot, update);
+        size += size(slot, update) - (before == null ? 0 : size(slot, before));
+    }
+
+    private static long size(Slot slot, HeldUpdate update) {
+        return Long.BYTES + slot.key.get().length + update.size();
+    }
+
+    /// Gives updates out, the oldest first, as long as the condition holds.
+    void takeWhile(BooleanSupplier condition, Taker<K, V> taker) {
+        while (!updates.isEmpty() && condition.getAsBoolean()) {
+            Map.Entry<Slot, HeldUpdate> first = updates.firstEntry();
+            HeldUpdate update = first.getValue();
+            K key = keySerde.deserializer().deserialize(
+                    context.changelog(name), first.getKey().key.get());
+            taker.take(key, new Change<>(value(update.newValue()), value(update.oldValue())),
+                    update.origin());
+            remove(first.getKey());
+            if (logging) {
+                changed.add(first.getKey().key);
+            }
+        }
+    }
+
+    private void remove(Slot slot) {
+        size -= size(slot, updates.remove(slot));
+        slots.remove(slot.key);
+    }
+
+    /// Time of the oldest update; the largest number if there is none.
+    long oldestTime() {
+        return updates.isEmpty() ? Long.MAX_VALUE : updates.firstKey().time;
+    }
+
+    int count() {
+        return updates.size();
+    }
+
+    long size() {
+        return size;
+    }
+
+    boolean holds(K key) {
+        return slots.containsKey(place(key));
+    }
+
+    /// The value that those below know, if an update waits for the key.
+    V priorValue(K key) {
+        return value(updates.get(slots.get(place(key))).prior());
+    }
+
+    /// Writes changes since the last time to the changelog. Keys that came and went are not there.
+    @Override
+    public boolean release() {
+        if (changed.isEmpty()) {
+            return false;
+        }
+        Headers version = new RecordHeaders().add("v", new byte[] {VERSION});
+        for (Bytes key : changed) {
+            Slot slot = slots.get(key);
+            if (slot == null) {
+                context.log(name, key.get(), null, context.timestamp(), new RecordHeaders());
+            } else {
+                context.log(name, key.get(), updates.get(slot).bytes(slot.time),
+                        context.timestamp(), version);
+            }
+        }
+        changed.clear();
+        return true;
+    }
+
+    @Override
+    public void restore(byte[] key, byte[] value, long timestampMs, Headers headers) {
+        Bytes keyBytes = Bytes.wrap(key);
+        Slot slot = slots.get(keyBytes);
+        if (value == null) {
+            if (slot != null) {
+                remove(slot);
+            }
+            return;
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        HeldUpdate update = HeldUpdate.read(bytes);
+        put(slot != null ? slot : new Slot(bytes.getLong(), keyBytes), update);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void close() {
+        isOpen = false;
+        slots.clear();
+        updates.clear();
+        changed.clear();
+        size = 0;
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return isOpen;
+    }
+}

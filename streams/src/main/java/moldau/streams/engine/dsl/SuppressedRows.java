@@ -1,0 +1,192 @@
+package moldau.streams.engine.dsl;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.common.serialization.Serde;
+import moldau.streams.engine.store.Changelog;
+import moldau.streams.engine.store.StoreBuild;
+import moldau.streams.engine.task.NodeContext;
+import moldau.streams.engine.task.RecordOrigin;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.errors.TopologyException;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.internals.EagerBuffer;
+import moldau.streams.kstream.internals.StrictBuffer;
+import moldau.streams.kstream.internals.Suppression;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Rows whose updates are held back for some time, or until their window closes. Only new updates
+/// move the time: what waits when the last one came stays.
+final class SuppressedRows<K, V>
+        implements Rows<K, V>, ProcessorSupplier<K, Change<V>, K, Change<V>> {
+    /// How much may wait.
+    ///
+    /// @param isStrict whether a full buffer is an error
+    /// @param topicConfig of the changelog; null for none
+    private record Limits(
+            long recordsMax, long bytesMax, boolean isStrict, Map<String, String> topicConfig) {
+        static Limits of(Suppression<?> asked) {
+            return switch (asked.buffer()) {
+                case StrictBuffer(long records, long bytes, Map<String, String> config) ->
+                        new Limits(records, bytes, true, config);
+                case EagerBuffer(long records, long bytes, Map<String, String> config) ->
+                        new Limits(records, bytes, false, config);
+                default -> throw new IllegalArgumentException("Buffers are made by"
+                        + " Suppressed.BufferConfig, not by " + asked.buffer().getClass());
+            };
+        }
+    }
+
+    private final Rows<K, V> above;
+    private final String storeName;
+    private final long waitingMs;
+    private final boolean finalResults;
+    private final Limits limits;
+    private final StoreBuilder<SuppressBuffer<K, V>> store;
+
+    private SuppressedRows(
+            Rows<K, V> above, String storeName, long waitingMs, boolean finalResults,
+            Limits limits, StoreBuilder<SuppressBuffer<K, V>> store) {
+        this.above = above;
+        this.storeName = storeName;
+        this.waitingMs = waitingMs;
+        this.finalResults = finalResults;
+        this.limits = limits;
+        this.store = store;
+    }
+
+    static <K, V> SuppressedRows<K, V> of(
+            Suppression<? super K> asked, GraphPlace<K, V> at, Rows<K, V> above, String storeName) {
+        if (above.isVersioned()) {
+            throw new TopologyException("suppress() is only supported for non-versioned KTables");
+        }
+        long waitingMs = asked.finalResults()
+                ? at.step().closesAfter() : asked.waiting().toMillis();
+        Limits limits = Limits.of(asked);
+        above.sendOldValues(true);
+        Serde<K> keySerde = at.keySerde();
+        Serde<V> valueSerde = at.valueSerde();
+        StoreBuild<SuppressBuffer<K, V>> store = new StoreBuild<>(storeName, Changelog.COMPACTED,
+                build -> new SuppressBuffer<>(
+                        storeName, build.loggingEnabled(), keySerde, valueSerde));
+        return new SuppressedRows<>(above, storeName, waitingMs, asked.finalResults(), limits,
+                limits.topicConfig == null ? store.withLoggingDisabled()
+                        : store.withLoggingEnabled(limits.topicConfig));
+    }
+
+    @Override
+    public boolean sendOldValues(boolean force) {
+        return above.sendOldValues(force);
+    }
+
+    @Override
+    public boolean isVersioned() {
+        return false;
+    }
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return Set.of(store);
+    }
+
+    @Override
+    public RowLookup.Source<K, V> lookups() {
+        RowLookup.Source<K, V> rows = above.lookups();
+        return new RowLookup.Source<>() {
+            @Override
+            public RowLookup<K, V> open(ProcessorContext<?, ?> context) {
+                return new BufferLookup<>(context.getStateStore(storeName), rows.open(context));
+            }
+
+            @Override
+            public Set<String> stores() {
+                Set<String> all = new HashSet<>(rows.stores());
+                all.add(storeName);
+                return all;
+            }
+        };
+    }
+
+    /// Rows as those below know them: without the updates that wait.
+    private record BufferLookup<K, V>(SuppressBuffer<K, V> buffer, RowLookup<K, V> rows)
+            implements RowLookup<K, V> {
+        @Override
+        public ValueAndTimestamp<V> get(K key) {
+            return buffer.holds(key)
+                    ? ValueAndTimestamp.make(buffer.priorValue(key), -1) : rows.get(key);
+        }
+
+        @Override
+        public ValueAndTimestamp<V> get(K key, long timestamp) {
+            throw new UnsupportedOperationException("A suppressed table keeps no versions");
+        }
+
+        @Override
+        public boolean isVersioned() {
+            return false;
+        }
+
+        @Override
+        public void close() {
+            rows.close();
+        }
+    }
+
+    @Override
+    public Processor<K, Change<V>, K, Change<V>> get() {
+        return new Suppressing();
+    }
+
+    private final class Suppressing implements Processor<K, Change<V>, K, Change<V>> {
+        private ProcessorContext<K, Change<V>> next;
+        private NodeContext task;
+        private SuppressBuffer<K, V> buffer;
+        private long streamTime = -1;
+
+        @Override
+        public void init(ProcessorContext<K, Change<V>> context) {
+            next = context;
+            task = (NodeContext) context;
+            buffer = context.getStateStore(storeName);
+        }
+
+        @Override
+        public void process(Record<K, Change<V>> record) {
+            streamTime = Math.max(streamTime, record.timestamp());
+            long time = finalResults
+                    ? ((Windowed<?>) record.key()).window().end() : record.timestamp();
+            buffer.put(time, record.key(), record.value(), task.origin());
+            buffer.takeWhile(() -> buffer.oldestTime() <= streamTime - waitingMs, this::emit);
+            if (isOverLimits()) {
+                if (limits.isStrict) {
+                    throw new StreamsException(storeName + " buffer exceeded its max capacity:"
+                            + " it has " + buffer.count() + " of " + limits.recordsMax
+                            + " records and " + buffer.size() + " of " + limits.bytesMax
+                            + " bytes. Give it more, or let it emit early.");
+                }
+                buffer.takeWhile(this::isOverLimits, this::emit);
+            }
+        }
+
+        private boolean isOverLimits() {
+            return buffer.count() > limits.recordsMax || buffer.size() > limits.bytesMax;
+        }
+
+        /// Deletes of windows say nothing: they were never sent.
+        private void emit(K key, Change<V> change, RecordOrigin origin) {
+            if (change.newValue() == null && finalResults) {
+                return;
+            }
+            RecordOrigin current = task.origin();
+            task.origin(origin);
+            next.forward(new Record<>(key, change, origin.timestamp(), origin.headers()));
+            task.origin(current);
+        }
+    }
+}

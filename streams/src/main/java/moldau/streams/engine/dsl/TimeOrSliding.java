@@ -1,0 +1,100 @@
+package moldau.streams.engine.dsl;
+
+import java.util.Objects;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.EmitStrategy;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.kstream.SlidingWindows;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.Windows;
+import moldau.streams.processor.ConnectedStoreProvider;
+import moldau.streams.state.WindowStore;
+
+/// The windows of time that a stream may be aggregated by: aligned ones or sliding ones.
+sealed interface TimeOrSliding {
+    /// Makes the rows of an aggregation by these windows.
+    <K, V, A> WindowedRows<K, A> rows(
+            Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store);
+
+    <K, A> ChosenStore store(
+            String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
+            EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde);
+
+    /// From the start of a window to its end.
+    long sizeMs();
+
+    /// How long a window takes late records after its end.
+    long graceMs();
+
+    /// Rows of a windowed table and the processor that makes them.
+    interface WindowedRows<K, A> extends Rows<Windowed<K>, A>, ConnectedStoreProvider {
+    }
+
+    static TimeOrSliding of(Windows<?> windows) {
+        return new Time(Objects.requireNonNull(windows, "windows can't be null"));
+    }
+
+    static TimeOrSliding of(SlidingWindows windows) {
+        return new Sliding(Objects.requireNonNull(windows, "windows can't be null"));
+    }
+
+    private static boolean whenClosed(EmitStrategy strategy) {
+        return strategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE;
+    }
+
+    /// Tumbling, hopping, unlimited or the program's own windows.
+    record Time(Windows<?> windows) implements TimeOrSliding {
+        @Override
+        public <K, V, A> WindowedRows<K, A> rows(
+                Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store) {
+            return new WindowFoldedRows<>(fold, windows, whenClosed(emitStrategy), store);
+        }
+
+        @Override
+        public <K, A> ChosenStore store(
+                String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
+                EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
+            return ChosenStores.windows(name, asked, new ChosenStores.Windowing(windows.size(),
+                    windows.size() + graceMs(), false, emitStrategy), keySerde, valueSerde);
+        }
+
+        @Override
+        public long sizeMs() {
+            return windows.size();
+        }
+
+        @Override
+        public long graceMs() {
+            return windows.gracePeriodMs();
+        }
+    }
+
+    /// Windows that follow the records.
+    record Sliding(SlidingWindows windows) implements TimeOrSliding {
+        @Override
+        public <K, V, A> WindowedRows<K, A> rows(
+                Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store) {
+            return new SlidingFoldedRows<>(fold, windows, whenClosed(emitStrategy), store);
+        }
+
+        /// A new record needs the results of windows that began up to two sizes ago.
+        @Override
+        public <K, A> ChosenStore store(
+                String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
+                EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
+            return ChosenStores.windows(name, asked, new ChosenStores.Windowing(sizeMs(),
+                    2 * sizeMs() + graceMs(), true, emitStrategy), keySerde, valueSerde);
+        }
+
+        @Override
+        public long sizeMs() {
+            return windows.timeDifferenceMs();
+        }
+
+        @Override
+        public long graceMs() {
+            return windows.gracePeriodMs();
+        }
+    }
+}

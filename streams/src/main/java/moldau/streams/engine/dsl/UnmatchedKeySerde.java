@@ -1,0 +1,45 @@
+package moldau.streams.engine.dsl;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.TakesDefaults;
+
+/// `i64 time, i8 side (1 left, 0 right), key`: bytewise order is order of time.
+final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaults {
+    private static final int KEY_AT = Long.BYTES + 1;
+
+    private Serde<K> keySerde;
+
+    /// @param keySerde null for the application's default
+    UnmatchedKeySerde(Serde<K> keySerde) {
+        this.keySerde = keySerde;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
+        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde : keySerde;
+    }
+
+    @Override
+    public Serializer<Unmatched.Key<K>> serializer() {
+        return new Wrapped.Writer<>(this, (topic, headers, data) -> {
+            byte[] key = Wrapped.bytes(keySerde, topic, headers, data.key());
+            return ByteBuffer.allocate(KEY_AT + key.length).putLong(data.timestamp())
+                    .put((byte) (data.isLeft() ? 1 : 0)).put(key).array();
+        });
+    }
+
+    @Override
+    public Deserializer<Unmatched.Key<K>> deserializer() {
+        return new Wrapped.Reader<>(this, (topic, headers, data) -> {
+            ByteBuffer buffer = ByteBuffer.wrap(data);
+            return new Unmatched.Key<>(buffer.getLong(), buffer.get() == 1,
+                    Wrapped.object(keySerde, topic, headers,
+                            Arrays.copyOfRange(data, KEY_AT, data.length)));
+        });
+    }
+}

@@ -1,0 +1,64 @@
+package moldau.streams.engine.dsl;
+
+import moldau.streams.KeyValue;
+import moldau.streams.kstream.Window;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.ValueAndTimestamp;
+
+/// Gives results of windows on: with every update, or once when the window closes.
+final class WindowResults<K, A> {
+    private final ProcessorContext<Windowed<K>, Change<A>> next;
+    private final WindowRows<K, A> rows;
+    /// Null if results are emitted when windows close.
+    private final Updates<Windowed<K>, A> updates;
+    /// Null if results are emitted with every update.
+    private final ClosedWindows closing;
+
+    WindowResults(
+            ProcessorContext<Windowed<K>, Change<A>> next, WindowRows<K, A> rows,
+            boolean whenClosed, boolean withOldValues) {
+        this.next = next;
+        this.rows = rows;
+        this.updates = whenClosed ? null : new Updates<>(next, rows.store(), withOldValues);
+        this.closing = whenClosed ? new ClosedWindows(next, rows.store().name()) : null;
+    }
+
+    /// Stores a result and sends it on if it is time.
+    void put(Record<K, ?> cause, Window window, Change<A> change, long timestamp) {
+        rows.put(cause.key(), change.newValue(), timestamp, window.start());
+        if (updates != null) {
+            updates.send(cause, new Windowed<>(cause.key(), window), change, timestamp);
+        }
+    }
+
+    /// Emits the results of windows that have closed since the last time.
+    ///
+    /// @param closeTime how far the time of closed windows has come
+    /// @param sizeMs from the start of a window to its end
+    /// @param endIsPart whether a window still is open when its end is reached
+    void emitClosed(Record<K, ?> cause, long closeTime, long sizeMs, boolean endIsPart) {
+        if (closing == null || !closing.isDue(closeTime)) {
+            return;
+        }
+        long lastStart = closeTime - sizeMs - (endIsPart ? 1 : 0);
+        if (lastStart < 0) {
+            return;
+        }
+        long firstStart = closing.last() == ClosedWindows.NEVER ? 0
+                : Math.max(0, closing.last() - sizeMs) + (endIsPart ? 0 : 1);
+        if (firstStart <= lastStart) {
+            try (KeyValueIterator<Windowed<K>, ValueAndTimestamp<A>> closed =
+                    rows.all(firstStart, lastStart)) {
+                while (closed.hasNext()) {
+                    KeyValue<Windowed<K>, ValueAndTimestamp<A>> row = closed.next();
+                    next.forward(new Record<>(row.key, new Change<>(row.value.value(), null),
+                            row.value.timestamp(), cause.headers()));
+                }
+            }
+        }
+        closing.emittedUntil(closeTime);
+    }
+}

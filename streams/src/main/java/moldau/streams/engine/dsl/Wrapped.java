@@ -1,0 +1,76 @@
+package moldau.streams.engine.dsl;
+
+import moldau.client.common.header.Headers;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.TakesDefaults;
+
+/// Halves of serdes that wrap the program's own ones. They are used alone by topics, and have to be
+/// told the application's defaults then.
+final class Wrapped {
+    private Wrapped() {
+    }
+
+    /// Makes bytes of an object.
+    interface Writing<T> {
+        /// @param headers null if there are none
+        byte[] bytes(String topic, Headers headers, T data);
+    }
+
+    /// Makes an object of bytes.
+    interface Reading<T> {
+        /// @param headers null if there are none
+        T object(String topic, Headers headers, byte[] data);
+    }
+
+    /// @param serde that is told the defaults
+    record Writer<T>(TakesDefaults serde, Writing<T> writing)
+            implements Serializer<T>, TakesDefaults {
+        @Override
+        public byte[] serialize(String topic, T data) {
+            return serialize(topic, null, data);
+        }
+
+        @Override
+        public byte[] serialize(String topic, Headers headers, T data) {
+            return data == null ? null : writing.bytes(topic, headers, data);
+        }
+
+        @Override
+        public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
+            serde.defaults(keySerde, valueSerde);
+        }
+    }
+
+    /// @param serde that is told the defaults
+    record Reader<T>(TakesDefaults serde, Reading<T> reading)
+            implements Deserializer<T>, TakesDefaults {
+        @Override
+        public T deserialize(String topic, byte[] data) {
+            return deserialize(topic, null, data);
+        }
+
+        @Override
+        public T deserialize(String topic, Headers headers, byte[] data) {
+            return data == null ? null : reading.object(topic, headers, data);
+        }
+
+        @Override
+        public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
+            serde.defaults(keySerde, valueSerde);
+        }
+    }
+
+    static <T> byte[] bytes(Serde<T> serde, String topic, Headers headers, T data) {
+        Serializer<T> serializer = serde.serializer();
+        return headers == null
+                ? serializer.serialize(topic, data) : serializer.serialize(topic, headers, data);
+    }
+
+    static <T> T object(Serde<T> serde, String topic, Headers headers, byte[] data) {
+        Deserializer<T> deserializer = serde.deserializer();
+        return headers == null ? deserializer.deserialize(topic, data)
+                : deserializer.deserialize(topic, headers, data);
+    }
+}

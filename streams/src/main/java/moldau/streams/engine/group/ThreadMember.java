@@ -1,0 +1,15 @@
+package moldau.streams.engine.group;
+
+import java.util.Set;
+import moldau.client.TopicPartition;
+
+/// A thread of the application, as the leader sees it.
+///
+/// @param memberId in the group
+/// @param owned partitions that it reads and has not been told to give up
+record ThreadMember(String memberId, ThreadSubscription claim, Set<TopicPartition> owned) {
+    boolean runs(AssignableTask job) {
+        return claim.offsetSums().getOrDefault(job.id(), 0L) == ThreadSubscription.RUNNING
+                || owned.containsAll(job.inputs());
+    }
+}

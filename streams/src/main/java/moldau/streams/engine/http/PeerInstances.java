@@ -1,0 +1,48 @@
+package moldau.streams.engine.http;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import moldau.streams.state.HostInfo;
+
+/// Asks other instances of the application, at their `application.server`.
+final class PeerInstances implements AutoCloseable {
+    /// How many instances a question has passed; none if a user asks.
+    static final String HOPS = "Moldau-Hops";
+    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+
+    private final HttpClient client = HttpClient.newBuilder()
+            .connectTimeout(CONNECT).version(HttpClient.Version.HTTP_1_1).build();
+
+    /// An answer of another instance, with its status.
+    record Answer(int status, byte[] body) {}
+
+    /// @param path with its query, as it came
+    /// @param hops that the question has behind it when it arrives
+    Answer ask(HostInfo host, String path, int hops) {
+        String name = host.host().indexOf(':') < 0 ? host.host() : "[" + host.host() + "]";
+        URI address = URI.create("http://" + name + ":" + host.port() + path);
+        HttpRequest request = HttpRequest.newBuilder(address).timeout(ANSWER)
+                .header(HOPS, Integer.toString(hops)).build();
+        try {
+            HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            return new Answer(response.statusCode(), response.body());
+        } catch (IOException silent) {
+            throw new QueryRefusal(503, "instance " + host.host() + ":" + host.port() + " has it and does not answer: "
+                    + (silent.getMessage() == null ? silent.getClass().getSimpleName() : silent.getMessage())
+                    + ". Ask again when its tasks have moved, or with ?stale=true for a copy.");
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new QueryRefusal(503, "this instance is ending");
+        }
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

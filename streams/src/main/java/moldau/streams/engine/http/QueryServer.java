@@ -1,0 +1,237 @@
+package moldau.streams.engine.http;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import moldau.client.Consumer;
+import moldau.client.TopicPartition;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Fields;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Shows the stores of an application over HTTP; nothing can be changed.
+///
+/// ```
+///   GET /stores                 their names
+///   GET /stores/NAME            rows: from, to, since, until, limit, stale
+///   GET /stores/NAME/KEY        what there is of a key
+///   Accept: text/event-stream   the same, and then each change
+/// ```
+public final class QueryServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
+    private static final int CALLS_AT_ONCE = 1_000;
+    private static final int LISTENERS_MAX = 100;
+
+    private final Server server;
+    private final PeerInstances peers = new PeerInstances();
+    private final Set<String> names = ConcurrentHashMap.newKeySet();
+    private final Semaphore listeners = new Semaphore(LISTENERS_MAX);
+    private volatile boolean isEnding;
+    private volatile StorePages pages;
+    private ShownInstance shown;
+
+    private QueryServer(Server server) {
+        this.server = server;
+    }
+
+    /// Takes the port; answers once there is something to [#show].
+    ///
+    /// @param port 0 for any
+    /// @throws IOException if it cannot listen there
+    public static QueryServer start(String host, int port) throws IOException {
+        var pool = new VirtualThreadPool(CALLS_AT_ONCE);
+        pool.setName("queries");
+        Server server = new Server(pool);
+        var configuration = new HttpConfiguration();
+        configuration.setSendServerVersion(false);
+        // Keys may hold what is ambiguous in a path, encoded; each part is decoded once.
+        configuration.setUriCompliance(UriCompliance.from(Set.of(
+                UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR, UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING)));
+        var connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(configuration));
+        connector.setHost(host);
+        connector.setPort(port);
+        server.addConnector(connector);
+        QueryServer queries = new QueryServer(server);
+        server.setHandler(queries.new Answering());
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            queries.names.addAll(Set.of("localhost", "127.0.0.1", "[::1]"));
+            queries.names.add(host);
+            queries.names.add(address.getHostAddress());
+            server.start();
+            return queries;
+        } catch (Exception failure) {
+            queries.close();
+            throw new IOException("cannot listen on " + host + ":" + port + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    public int port() {
+        return ((ServerConnector) server.getConnectors()[0]).getLocalPort();
+    }
+
+    public void show(ShownInstance shown) {
+        names.add(shown.self().host());
+        this.shown = shown;
+        this.pages = new StorePages(shown, peers);
+    }
+
+    @Override
+    public void close() {
+        isEnding = true;
+        peers.close();
+        try {
+            server.stop();
+        } catch (Exception failure) {
+            LOG.warn("Queries over HTTP did not end in good order: {}", failure.getMessage());
+        }
+    }
+
+    private final class Answering extends Handler.Abstract {
+        @Override
+        public boolean handle(Request request, Response response, Callback callback) {
+            response.getHeaders().put("X-Content-Type-Options", "nosniff").put("Cache-Control", "no-store");
+            try {
+                answer(request, response);
+                callback.succeeded();
+            } catch (QueryRefusal refusal) {
+                refuse(response, refusal.status, refusal.getMessage(), callback);
+            } catch (StorePages.PeersRefusal refusal) {
+                send(response, refusal.answer.status(), refusal.answer.body(), callback);
+            } catch (Exception failure) {
+                if (response.isCommitted()) {
+                    // Who listened has gone.
+                    callback.failed(failure);
+                    return true;
+                }
+                LOG.warn("{} could not be answered", Request.getPathInContext(request), failure);
+                refuse(response, 500, "the store could not be read: " + failure.getMessage(), callback);
+            }
+            return true;
+        }
+    }
+
+    private static void refuse(Response response, int status, String message, Callback callback) {
+        send(response, status, RowJson.written(json -> {
+            json.writeStartObject();
+            json.writeStringProperty("error", message);
+            json.writeEndObject();
+        }), callback);
+    }
+
+    private static void send(Response response, int status, byte[] json, Callback callback) {
+        if (response.isCommitted()) {
+            callback.failed(new IOException("the answer broke off"));
+            return;
+        }
+        response.setStatus(status);
+        response.getHeaders().put("Content-Type", "application/json");
+        response.write(true, ByteBuffer.wrap(json), callback);
+    }
+
+    private void answer(Request request, Response response) throws Exception {
+        String host = request.getHeaders().get("Host");
+        if (!names.contains(withoutPort(host))) {
+            // A page of another site could read the stores through a name of its own that leads here.
+            throw new QueryRefusal(403, "these stores are not shown as " + host
+                    + ": set application.server to the name by which they are asked");
+        }
+        if (!request.getMethod().equals("GET")) throw new QueryRefusal(405, "stores are only read: GET");
+        if (pages == null) throw new QueryRefusal(503, "the instance is starting");
+        String[] path = decoded(Request.getPathInContext(request));
+        if (path.length < 2 || path.length > 4 || !path[1].equals("stores")) {
+            throw new QueryRefusal(404, "there is /stores, /stores/NAME and /stores/NAME/KEY");
+        }
+        String key = path.length == 4 ? path[3] : null;
+        StoreRequest asked = StoreRequest.of(query(request));
+        String accept = request.getHeaders().get("Accept");
+        if (path.length > 2 && accept != null && accept.contains("text/event-stream")) {
+            push(request, response, path[2], key, asked);
+            return;
+        }
+        byte[] body = path.length == 2 ? pages.stores() : rows(request, path[2], key, asked);
+        response.getHeaders().put("Content-Type", "application/json");
+        Content.Sink.write(response, true, ByteBuffer.wrap(body));
+    }
+
+    private byte[] rows(Request request, String store, String key, StoreRequest asked) {
+        String hops = request.getHeaders().get(PeerInstances.HOPS);
+        int passed = hops == null ? 0 : hops.equals("1") ? 1 : 2;
+        String path = request.getHttpURI().getPathQuery();
+        return key == null ? pages.all(store, asked, path, passed) : pages.one(store, key, asked, path, passed);
+    }
+
+    private void push(Request request, Response response, String store, String text,
+            StoreRequest asked) throws Exception {
+        RowReader here = pages.here(store, true);
+        if (here == null) throw StorePages.nowhere(store);
+        byte[] key = text == null ? null : here.meaning().keyBytes(here.key(text));
+        List<TopicPartition> changelog = shown.changelog(store, key);
+        if (changelog.isEmpty()) {
+            throw new QueryRefusal(409, "store " + store + " has no changelog to follow: it is withLoggingDisabled");
+        }
+        if (!listeners.tryAcquire()) throw new QueryRefusal(503, LISTENERS_MAX + " are listening already");
+        try (Consumer reader = shown.reader()) {
+            String lastId = request.getHeaders().get("Last-Event-ID");
+            Changes changes = new Changes(response, reader, changelog, lastId);
+            byte[] now = lastId == null ? now(request, store, text, asked) : null;
+            response.getHeaders().put("Content-Type", "text/event-stream");
+            if (now != null) changes.tell(now);
+            changes.follow(here.meaning(), key, () -> isEnding);
+        } finally {
+            listeners.release();
+        }
+    }
+
+    /// @return null if there is nothing yet
+    private byte[] now(Request request, String store, String key, StoreRequest asked) {
+        try {
+            return rows(request, store, key, asked);
+        } catch (QueryRefusal refusal) {
+            if (refusal.status == 404) return null;
+            throw refusal;
+        } catch (StorePages.PeersRefusal refusal) {
+            if (refusal.answer.status() == 404) return null;
+            throw refusal;
+        }
+    }
+
+    private static Map<String, String> query(Request request) {
+        Map<String, String> given = new HashMap<>();
+        for (Fields.Field each : Request.extractQueryParameters(request)) given.put(each.getName(), each.getValue());
+        return given;
+    }
+
+    private static String[] decoded(String path) {
+        String[] parts = path.split("/", -1);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = URLDecoder.decode(parts[i].replace("+", "%2B"), StandardCharsets.UTF_8);
+        }
+        return parts;
+    }
+
+    private static String withoutPort(String host) {
+        if (host == null) return "";
+        int colon = host.lastIndexOf(':');
+        return colon > host.lastIndexOf(']') ? host.substring(0, colon) : host;
+    }
+}

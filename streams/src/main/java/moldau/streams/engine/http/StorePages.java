@@ -1,0 +1,102 @@
+package moldau.streams.engine.http;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.errors.UnknownStateStoreException;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.HostInfo;
+
+/// Answers what is asked of stores. What other instances have is asked of them.
+final class StorePages {
+    /// One to an instance that knows the store, and one to who has the key.
+    private static final int HOPS_MAX = 2;
+
+    private final ShownInstance shown;
+    private final PeerInstances peers;
+
+    StorePages(ShownInstance shown, PeerInstances peers) {
+        this.shown = shown;
+        this.peers = peers;
+    }
+
+    byte[] stores() {
+        return RowJson.written(json -> {
+            json.writeStartObject();
+            json.writeStringProperty("application", shown.applicationId());
+            json.writeArrayPropertyStart("stores");
+            for (String each : shown.stores()) json.writeString(each);
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    /// The partitions of a store that are here; null if all are elsewhere.
+    RowReader here(String store, boolean withCopies) {
+        try {
+            List<StateStore> partitions = shown.here(store, withCopies);
+            return new RowReader(partitions);
+        } catch (UnknownStateStoreException unknown) {
+            throw new QueryRefusal(404, unknown.getMessage());
+        } catch (InvalidStateStoreException elsewhere) {
+            return null;
+        }
+    }
+
+    /// @param path as it came, for others
+    /// @param hops behind the question: another instance asks for what is here only
+    byte[] all(String store, StoreRequest asked, String path, int hops) {
+        RowReader here = here(store, asked.withCopies());
+        List<byte[]> more = new ArrayList<>();
+        if (hops == 0 && !shown.isEverywhere(store)) {
+            for (HostInfo each : shown.others(store)) more.add(checked(peers.ask(each, path, 1)));
+        }
+        if (here == null && more.isEmpty() && hops == 0) throw nowhere(store);
+        return RowJson.rows(here == null ? List.of() : here.all(asked), here == null ? null : here.meaning(), more,
+                asked.limit());
+    }
+
+    /// What there is of a key: a row, or the list of its windows.
+    byte[] one(String store, String text, StoreRequest asked, String path, int hops) {
+        RowReader here = here(store, asked.withCopies());
+        if (here == null) {
+            // Whoever has a part of the store knows what its keys are made of, and who has this one.
+            if (hops > 0 || shown.others(store).isEmpty()) throw nowhere(store);
+            return checked(peers.ask(shown.others(store).iterator().next(), path, 1));
+        }
+        Object key = here.key(text);
+        if (!shown.isEverywhere(store)) {
+            HostInfo holder = shown.holder(store, here.meaning().keyBytes(key));
+            boolean isElsewhere = holder != null && !holder.equals(shown.self());
+            if (isElsewhere && !asked.withCopies()) {
+                if (hops >= HOPS_MAX) throw nowhere(store);
+                return checked(peers.ask(holder, path, hops + 1));
+            }
+        }
+        List<StoreRow> rows = here.of(key, asked);
+        if (rows.isEmpty()) throw new QueryRefusal(404, "store " + store + " has no " + text);
+        if (here.hasWindows()) return RowJson.rows(rows, here.meaning(), List.of(), asked.limit());
+        return RowJson.written(json -> RowJson.write(json, rows.getFirst(), here.meaning()));
+    }
+
+    private static byte[] checked(PeerInstances.Answer answer) {
+        if (answer.status() == 200) return answer.body();
+        throw new PeersRefusal(answer);
+    }
+
+    /// Another instance said no; its words go on as they are.
+    static final class PeersRefusal extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        final transient PeerInstances.Answer answer;
+
+        PeersRefusal(PeerInstances.Answer answer) {
+            super(null, null, false, false);
+            this.answer = answer;
+        }
+    }
+
+    static QueryRefusal nowhere(String store) {
+        return new QueryRefusal(503, "store " + store + " is on no instance that can be asked now: its tasks are being"
+                + " shared out, or the others have no application.server");
+    }
+}

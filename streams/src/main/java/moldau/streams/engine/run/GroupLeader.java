@@ -1,0 +1,116 @@
+package moldau.streams.engine.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.base.fault.Malformed;
+import moldau.client.Admin;
+import moldau.client.Assignor;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.common.KafkaException;
+import moldau.streams.engine.group.AssignableTask;
+import moldau.streams.engine.group.AssignmentRound;
+import moldau.streams.engine.group.ThreadAssignment;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.MissingSourceTopicException;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What the leader of the application's group does beside reckoning: it makes the internal topics, and
+/// asks how long the changelogs are.
+final class GroupLeader {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupLeader.class);
+
+    private final Application application;
+    private RuntimeException failure;
+
+    GroupLeader(Application application) {
+        this.application = application;
+    }
+
+    /// Shares out, whatever happens: what goes wrong is told to all members.
+    Assignor.Plan share(List<Assignor.Member> members, Map<String, Integer> counts) {
+        AssignmentRound round;
+        try {
+            round = new AssignmentRound(members);
+        } catch (Malformed strange) {
+            throw new KafkaException("The group " + application.id()
+                    + " has members that are no instances of this application: "
+                    + strange.getMessage(), strange);
+        }
+        failure = null;
+        if (round.isToEnd()) return new Assignor.Plan(round.refuse(ThreadAssignment.SHUT_DOWN), counts);
+        try {
+            return share(round);
+        } catch (MissingSourceTopicException missing) {
+            failure = missing;
+            return new Assignor.Plan(round.refuse(ThreadAssignment.MISSING_TOPIC), counts);
+        } catch (KafkaException | Refused | Unreachable refused) {
+            failure = refused;
+            return new Assignor.Plan(round.refuse(ThreadAssignment.FAILED), counts);
+        }
+    }
+
+    /// Why nobody got anything when this thread shared out last; null if it did not, or it went well.
+    RuntimeException failure() {
+        return failure;
+    }
+
+    private Assignor.Plan share(AssignmentRound round) {
+        Map<String, Integer> known = application.topics().partitions();
+        TopologyPlan plan = application.plan(known.keySet());
+        TaskLayout layout = new TaskLayout(plan, known);
+        application.topics().prepare(layout.internalTopics(application.windowRetentionMs()));
+        return new Assignor.Plan(round.share(jobs(plan, layout), application.rules(),
+                application.probeAtMs()), layout.counts());
+    }
+
+    private List<AssignableTask> jobs(TopologyPlan plan, TaskLayout layout) {
+        Map<TaskId, Set<TopicPartition>> changelogs = new HashMap<>();
+        Set<TopicPartition> all = new TreeSet<>();
+        Map<TaskId, Set<TopicPartition>> inputs = layout.inputs();
+        for (TaskId task : inputs.keySet()) {
+            Set<TopicPartition> its = new TreeSet<>();
+            for (SubTopology.ChangelogTopic each : plan.subTopology(task.subtopology()).changelogs().values()) {
+                its.add(new TopicPartition(each.name(), task.partition()));
+            }
+            changelogs.put(task, its);
+            all.addAll(its);
+        }
+        Map<TopicPartition, Long> ends = ends(all);
+        List<AssignableTask> jobs = new ArrayList<>();
+        inputs.forEach((task, its) -> jobs.add(new AssignableTask(
+                task, its, !changelogs.get(task).isEmpty(), sum(changelogs.get(task), ends))));
+        return jobs;
+    }
+
+    /// Empty if the brokers do not say it: then tasks stay where they are.
+    private Map<TopicPartition, Long> ends(Collection<TopicPartition> changelogs) {
+        if (changelogs.isEmpty()) return Map.of();
+        try {
+            return application.admin().offsets(changelogs, Admin.LATEST);
+        } catch (Refused | Unreachable failure) {
+            LOG.warn("Nobody says how long the changelogs are, so tasks stay where they are: {}",
+                    failure.getMessage());
+            return Map.of();
+        }
+    }
+
+    private static long sum(Set<TopicPartition> changelogs, Map<TopicPartition, Long> ends) {
+        long sum = 0;
+        for (TopicPartition each : changelogs) {
+            Long end = ends.get(each);
+            if (end == null) return AssignableTask.UNKNOWN;
+            sum += end;
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,29 @@
+package moldau.streams.engine.run;
+
+import java.util.Map;
+import java.util.Set;
+import moldau.client.TopicPartition;
+import moldau.streams.engine.group.ThreadAssignment;
+import moldau.streams.state.HostInfo;
+
+/// Which instances of the application work on what, as the group's leader told it last.
+final class Hosts {
+    private volatile Map<HostInfo, Set<TopicPartition>> active = Map.of();
+    private volatile Map<HostInfo, Set<TopicPartition>> standby = Map.of();
+
+    void learn(ThreadAssignment orders) {
+        if (orders.error() != ThreadAssignment.NONE) return;
+        active = orders.activeByHost();
+        standby = orders.standbyByHost();
+    }
+
+    /// Inputs of the tasks that run there.
+    Map<HostInfo, Set<TopicPartition>> active() {
+        return active;
+    }
+
+    /// Inputs of the tasks whose stores are kept up there.
+    Map<HostInfo, Set<TopicPartition>> standby() {
+        return standby;
+    }
+}

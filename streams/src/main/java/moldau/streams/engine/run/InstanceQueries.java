@@ -1,0 +1,241 @@
+package moldau.streams.engine.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
+import moldau.client.TopicPartition;
+import moldau.streams.KeyQueryMetadata;
+import moldau.streams.StoreQueryParameters;
+import moldau.streams.StreamsMetadata;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.errors.InvalidStateStorePartitionException;
+import moldau.streams.errors.StateStoreMigratedException;
+import moldau.streams.errors.UnknownStateStoreException;
+import moldau.streams.processor.StateStore;
+import moldau.streams.query.FailureReason;
+import moldau.streams.query.QueryConfig;
+import moldau.streams.query.QueryResult;
+import moldau.streams.query.StateQueryRequest;
+import moldau.streams.query.StateQueryResult;
+import moldau.streams.state.HostInfo;
+import moldau.streams.state.QueryableStoreType;
+import moldau.streams.state.internals.StateStoreProvider;
+
+/// Answers what is asked of the stores of this instance, and who has the others.
+final class InstanceQueries {
+    private final Supplier<TopologyPlan> plan;
+    private final Hosts hosts;
+    private final Supplier<Map<String, StateStore>> globalStores;
+    private final Supplier<List<OpenTask>> open;
+    private final Supplier<Map<String, Integer>> counts;
+
+    /// @param open what the threads have now
+    /// @param counts partitions by topic
+    InstanceQueries(Supplier<TopologyPlan> plan, Hosts hosts, Supplier<Map<String, StateStore>> globalStores,
+            Supplier<List<OpenTask>> open,
+            Supplier<Map<String, Integer>> counts) {
+        this.counts = counts;
+        this.plan = plan;
+        this.hosts = hosts;
+        this.globalStores = globalStores;
+        this.open = open;
+    }
+
+    private Set<String> globalNames() {
+        Set<String> names = new TreeSet<>();
+        for (TopologyPlan.GlobalTable each : plan.get().globalTables()) names.add(each.parts().store().name());
+        return names;
+    }
+
+    /// Names of all stores.
+    Set<String> names() {
+        Set<String> names = new TreeSet<>(globalNames());
+        for (SubTopology each : plan.get().subTopologies()) names.addAll(each.stores().keySet());
+        return names;
+    }
+
+    private void mustBeKnown(String store) {
+        Set<String> names = names();
+        if (!names.contains(store)) {
+            throw new UnknownStateStoreException(
+                    "The topology has no store " + store + ", but " + names);
+        }
+    }
+
+    /// A view of a store's partitions that are here.
+    <T> T store(StoreQueryParameters<T> asked) {
+        mustBeKnown(asked.storeName());
+        // Looked up with each call, as tasks come and go.
+        T view = asked.queryableStoreType().create(new StateStoreProvider() {
+            @Override
+            public <S> List<S> stores(String name, QueryableStoreType<S> type) {
+                return find(asked, name, type);
+            }
+        }, asked.storeName());
+        find(asked, asked.storeName(), asked.queryableStoreType());
+        return view;
+    }
+
+    /// The partitions of a store that are here, of whatever kind it is.
+    ///
+    /// @param withCopies whether those on standby count
+    List<StateStore> partitions(String store, boolean withCopies) {
+        mustBeKnown(store);
+        StoreQueryParameters<StateStore> asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY);
+        return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
+    }
+
+    private enum AnyKind implements QueryableStoreType<StateStore> {
+        ANY;
+
+        @Override
+        public boolean accepts(StateStore store) {
+            return true;
+        }
+
+        @Override
+        public StateStore create(StateStoreProvider provider, String name) {
+            return provider.stores(name, this).getFirst();
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private <S> List<S> find(StoreQueryParameters<?> asked, String name, QueryableStoreType<S> type) {
+        List<S> found = new ArrayList<>();
+        StateStore global = globalStores.get().get(name);
+        if (global != null) return List.of((S) checked(global, type));
+        for (OpenTask each : open.get()) {
+            StateStore store = each.stores().get(name);
+            if (store == null || !each.isRunning() && !asked.staleStoresEnabled()) continue;
+            if (asked.partition() != null && asked.partition() != each.id().partition()) continue;
+            found.add((S) checked(store, type));
+        }
+        if (!found.isEmpty()) return found;
+        if (asked.partition() != null) {
+            throw new InvalidStateStorePartitionException("Partition " + asked.partition() + " of store "
+                    + name + " is not here. queryMetadataForKey says which instance has a key.");
+        }
+        throw new StateStoreMigratedException("Store " + name + " is not here: its tasks run on other"
+                + " instances, or are just being shared out. Ask again, or ask them.");
+    }
+
+    private static StateStore checked(StateStore store, QueryableStoreType<?> type) {
+        if (type.accepts(store)) return store;
+        throw new InvalidStateStoreException("Store " + store.name()
+                + " cannot be read as " + type.getClass().getSimpleName() + ": it is a "
+                + store.getClass().getSimpleName());
+    }
+
+    /// Asks all partitions that are wanted and here.
+    <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
+        String name = request.getStoreName();
+        mustBeKnown(name);
+        StateQueryResult<R> result = new StateQueryResult<>();
+        QueryConfig config = new QueryConfig(request.executionInfoEnabled());
+        StateStore global = globalStores.get().get(name);
+        if (global != null) {
+            result.setGlobalResult(ask(global, request, config));
+            return result;
+        }
+        Set<Integer> missing = request.isAllPartitions()
+                ? new HashSet<>() : new HashSet<>(request.getPartitions());
+        for (OpenTask each : open.get()) {
+            StateStore store = each.stores().get(name);
+            int partition = each.id().partition();
+            if (store == null || !request.isAllPartitions() && !missing.remove(partition)) continue;
+            if (request.isRequireActive() && !each.isRunning()) {
+                result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_ACTIVE,
+                        "Partition " + partition + " of " + name + " is only kept up here"));
+            } else {
+                result.addResult(partition, ask(store, request, config));
+            }
+        }
+        for (int partition : missing) {
+            result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_PRESENT,
+                    "Partition " + partition + " of " + name + " is not on this instance"));
+        }
+        return result;
+    }
+
+    private static <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request, QueryConfig config) {
+        try {
+            return store.query(request.getQuery(), request.getPositionBound(), config);
+        } catch (RuntimeException failure) {
+            return QueryResult.forFailure(FailureReason.STORE_EXCEPTION, failure.toString());
+        }
+    }
+
+    /// All instances that have an `application.server`.
+    Collection<StreamsMetadata> instances() {
+        Set<HostInfo> all = new HashSet<>(hosts.active().keySet());
+        all.addAll(hosts.standby().keySet());
+        List<StreamsMetadata> found = new ArrayList<>();
+        for (HostInfo each : all) {
+            Set<TopicPartition> active = hosts.active().getOrDefault(each, Set.of());
+            Set<TopicPartition> standby = hosts.standby().getOrDefault(each, Set.of());
+            found.add(new InstanceMetadata(each, stores(active), active, standby, stores(standby)));
+        }
+        return found;
+    }
+
+    private Set<String> stores(Set<TopicPartition> partitions) {
+        Set<String> topics = new HashSet<>();
+        for (TopicPartition each : partitions) topics.add(each.topic());
+        Set<String> names = new TreeSet<>();
+        for (SubTopology sub : plan.get().subTopologies()) {
+            for (String store : sub.stores().keySet()) {
+                for (String topic : plan.get().sourceTopicsOf(store)) if (topics.contains(topic)) names.add(store);
+            }
+        }
+        names.addAll(globalNames());
+        return names;
+    }
+
+    /// Those that have some of a store.
+    Collection<StreamsMetadata> instances(String store) {
+        mustBeKnown(store);
+        return instances().stream().filter(each ->
+                each.stateStoreNames().contains(store) || each.standbyStateStoreNames().contains(store)).toList();
+    }
+
+    /// Who has a partition of a store.
+    ///
+    /// @param choose a partition of a topic with so many
+    KeyQueryMetadata holders(String store, ToIntBiFunction<String, Integer> choose) {
+        mustBeKnown(store);
+        Set<String> topics = plan.get().sourceTopicsOf(store);
+        String largest = null;
+        int count = 0;
+        for (String each : topics) {
+            int its = counts.get().getOrDefault(each, 0);
+            if (its <= count) continue;
+            largest = each;
+            count = its;
+        }
+        if (count == 0) return KeyQueryMetadata.NOT_AVAILABLE;
+        int partition = choose.applyAsInt(largest, count);
+        Set<HostInfo> active = having(hosts.active(), topics, partition);
+        if (active.isEmpty()) return KeyQueryMetadata.NOT_AVAILABLE;
+        return new KeyQueryMetadata(
+                active.iterator().next(), having(hosts.standby(), topics, partition), partition);
+    }
+
+    private static Set<HostInfo> having(
+            Map<HostInfo, Set<TopicPartition>> hosts, Set<String> topics, int partition) {
+        Set<HostInfo> found = new HashSet<>();
+        hosts.forEach((host, partitions) -> {
+            for (String each : topics) {
+                if (partitions.contains(new TopicPartition(each, partition))) found.add(host);
+            }
+        });
+        return found;
+    }
+}

@@ -1,0 +1,97 @@
+package moldau.streams.engine.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
+import moldau.streams.LagInfo;
+import moldau.streams.TaskMetadata;
+import moldau.streams.ThreadMetadata;
+
+/// What an instance tells of its threads and tasks.
+final class Overview {
+    private final String clientId;
+    private final Application application;
+
+    Overview(String clientId, Application application) {
+        this.clientId = clientId;
+        this.application = application;
+    }
+
+    Set<ThreadMetadata> threads(Map<TaskLoop, ThreadState> states) {
+        Set<ThreadMetadata> all = new HashSet<>();
+        states.forEach((thread, state) -> {
+            Set<TaskMetadata> active = new HashSet<>();
+            Set<TaskMetadata> standby = new HashSet<>();
+            for (OpenTask each : thread.shown()) {
+                (each.stage() == HeldTask.Stage.STANDBY ? standby : active).add(task(thread, each));
+            }
+            int number = thread.number();
+            all.add(new LocalThread(thread.name(), state.name(), active, standby,
+                    clientId + "-consumer-" + number, clientId + "-restore-consumer-" + number,
+                    Set.of(clientId + "-producer-" + number), clientId + "-admin"));
+        });
+        return all;
+    }
+
+    private static TaskMetadata task(TaskLoop thread, OpenTask task) {
+        Map<TopicPartition, Long> committed = new TreeMap<>();
+        for (TopicPartition each : task.inputs()) {
+            var at = thread.committed().get(each);
+            if (at != null) committed.put(each, at.offset());
+        }
+        return new LocalTask(task.id(), task.inputs(), committed, Map.of(), Optional.empty());
+    }
+
+    /// How far the stores that are here have their changelogs, by store and partition.
+    Map<String, Map<Integer, LagInfo>> lags(Collection<TaskLoop> threads) {
+        Set<TopicPartition> changelogs = new HashSet<>();
+        Map<TopicPartition, Long> applied = new HashMap<>();
+        List<OpenTask> tasks = new ArrayList<>();
+        for (TaskLoop each : threads) {
+            applied.putAll(each.applied());
+            tasks.addAll(each.shown());
+        }
+        for (OpenTask each : tasks) changelogs.addAll(each.changelogs().values());
+        Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
+        if (changelogs.isEmpty()) return lags;
+        Map<TopicPartition, Long> ends = application.admin().offsets(changelogs, Admin.LATEST);
+        for (OpenTask task : tasks) {
+            task.changelogs().forEach((store, changelog) -> {
+                long end = ends.getOrDefault(changelog, 0L);
+                long now = task.isRunning() ? end : applied.getOrDefault(changelog, 0L);
+                lags.computeIfAbsent(store, _ -> new TreeMap<>())
+                        .put(task.id().partition(), new LagInfo(Math.min(now, end), end));
+            });
+        }
+        return lags;
+    }
+
+    Map<MetricName, Metric> metrics(Map<TaskLoop, ThreadState> states, Object clientState) {
+        Map<MetricName, Metric> all = new LinkedHashMap<>();
+        Map<String, String> tags = Map.of("client-id", clientId);
+        Gauge.add(all, new MetricName("application-id", "stream-metrics",
+                "The application ID of the Kafka Streams client", tags), application::id);
+        Gauge.add(all, new MetricName("state", "stream-metrics",
+                "The state of the Kafka Streams client", tags), clientState::toString);
+        Gauge.add(all, new MetricName("alive-stream-threads", "stream-metrics",
+                "The current number of alive stream threads that are running or participating in"
+                        + " rebalance", tags), states::size);
+        Map<TaskLoop, ThreadState> then = new HashMap<>(states);
+        then.forEach((thread, state) -> {
+            thread.meters().addTo(all, state::name);
+            for (OpenTask each : thread.shown()) all.putAll(each.metrics().metrics());
+        });
+        return all;
+    }
+}

@@ -1,0 +1,140 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import moldau.base.settings.Settings;
+import moldau.client.Consumer;
+import moldau.client.Murmur2;
+import moldau.client.TopicPartition;
+import moldau.client.common.config.ConfigException;
+import moldau.streams.KeyQueryMetadata;
+import moldau.streams.StreamsMetadata;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.http.QueryServer;
+import moldau.streams.engine.http.ShownInstance;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.HostInfo;
+
+/// Shows the stores of this instance over HTTP, if the program wants it: `moldau.query.port`.
+final class QueryEndpoint implements ShownInstance, AutoCloseable {
+    private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
+
+    private final QueryServer server;
+    private final String endpoint;
+    private Application application;
+    private InstanceQueries queries;
+
+    private QueryEndpoint(QueryServer server, String endpoint) {
+        this.server = server;
+        this.endpoint = endpoint;
+    }
+
+    /// Takes the port. Without the setting nothing is listened on, and only `application.server` is said.
+    static QueryEndpoint start(Settings settings) {
+        String given = settings.get(StreamsSettings.APPLICATION_SERVER);
+        int port = settings.get(StreamsSettings.MOLDAU_QUERY_PORT);
+        if (port < 0) return new QueryEndpoint(null, given);
+        String host = settings.get(StreamsSettings.MOLDAU_QUERY_HOST);
+        if (given.isEmpty() && ANY_ADDRESS.contains(host)) {
+            throw new ConfigException("moldau.query.host", host, "other instances need an address to ask this"
+                    + " one at: set application.server to host:port");
+        }
+        try {
+            QueryServer server = QueryServer.start(host, port);
+            String bound = (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + server.port();
+            return new QueryEndpoint(server, given.isEmpty() ? bound : given);
+        } catch (IOException failure) {
+            throw new StreamsException("Stores cannot be shown over HTTP: " + failure.getMessage()
+                    + ". Set moldau.query.port to a free port, or 0 for any.", failure);
+        } catch (NoClassDefFoundError missing) {
+            throw new StreamsException("Showing stores over HTTP needs Jetty and Jackson: add"
+                    + " org.eclipse.jetty:jetty-server and tools.jackson.core:jackson-core to the program, or"
+                    + " leave moldau.query.port out.", missing);
+        }
+    }
+
+    /// Where others may ask this instance; empty if nowhere.
+    String endpoint() {
+        return endpoint;
+    }
+
+    void show(Application application, InstanceQueries queries) {
+        this.application = application;
+        this.queries = queries;
+        if (server != null) server.show(this);
+    }
+
+    @Override
+    public String applicationId() {
+        return application.id();
+    }
+
+    @Override
+    public Set<String> stores() {
+        return new TreeSet<>(queries.names());
+    }
+
+    @Override
+    public List<StateStore> here(String store, boolean withCopies) {
+        return queries.partitions(store, withCopies);
+    }
+
+    @Override
+    public boolean isEverywhere(String store) {
+        return application.lastPlan().globalTables().stream()
+                .anyMatch(each -> each.parts().store().name().equals(store));
+    }
+
+    @Override
+    public Set<HostInfo> others(String store) {
+        return queries.instances(store).stream()
+                .filter(each -> each.stateStoreNames().contains(store)).map(StreamsMetadata::hostInfo)
+                .filter(each -> !each.equals(self())).collect(Collectors.toSet());
+    }
+
+    @Override
+    public HostInfo holder(String store, byte[] key) {
+        KeyQueryMetadata holders = queries.holders(store, (_, count) -> Murmur2.partition(key, count));
+        return holders.equals(KeyQueryMetadata.NOT_AVAILABLE) ? null : holders.activeHost();
+    }
+
+    @Override
+    public HostInfo self() {
+        return HostInfo.buildFromEndpoint(endpoint);
+    }
+
+    @Override
+    public List<TopicPartition> changelog(String store, byte[] key) {
+        String topic = changelogTopic(application.lastPlan(), store);
+        if (topic == null) return List.of();
+        List<TopicPartition> all = application.admin().partitions(topic);
+        return key == null ? all : List.of(all.get(Murmur2.partition(key, all.size())));
+    }
+
+    private static String changelogTopic(TopologyPlan plan, String store) {
+        for (TopologyPlan.GlobalTable each : plan.globalTables()) {
+            if (each.parts().store().name().equals(store)) return each.topic();
+        }
+        for (SubTopology each : plan.subTopologies()) {
+            SubTopology.ChangelogTopic changelog = each.changelogs().get(store);
+            if (changelog != null) return changelog.name();
+        }
+        return null;
+    }
+
+    @Override
+    public Consumer reader() {
+        return Consumer.open(application.world(), application.clients().queryConsumer());
+    }
+
+    @Override
+    public void close() {
+        if (server != null) server.close();
+    }
+}

@@ -1,0 +1,61 @@
+package moldau.streams.engine.run;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.StreamsSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes what has been read of the topics between tasks: nobody else reads them.
+final class RepartitionPurger {
+    private static final Logger LOG = LoggerFactory.getLogger(RepartitionPurger.class);
+
+    private final Application application;
+    private final long everyMs;
+    private final Set<String> topics = new HashSet<>();
+    private final Map<TopicPartition, Long> done = new HashMap<>();
+    private final AtomicBoolean isUnderWay = new AtomicBoolean();
+    private long nextAtMs;
+
+    RepartitionPurger(Application application) {
+        this.application = application;
+        this.everyMs = application.config().settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS);
+        this.nextAtMs = application.world().clock().nowMs() + everyMs;
+    }
+
+    /// Which topics these are.
+    void of(Set<String> repartitionTopics) {
+        topics.addAll(repartitionTopics);
+    }
+
+    void committed(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        offsets.forEach((partition, next) -> {
+            if (topics.contains(partition.topic())) done.put(partition, next.offset());
+        });
+        long nowMs = application.world().clock().nowMs();
+        if (nowMs < nextAtMs || done.isEmpty() || !isUnderWay.compareAndSet(false, true)) return;
+        nextAtMs = nowMs + everyMs;
+        Map<TopicPartition, Long> before = new TreeMap<>(done);
+        done.clear();
+        Thread.ofVirtual().name("purge-" + application.id()).start(() -> delete(before));
+    }
+
+    private void delete(Map<TopicPartition, Long> before) {
+        try {
+            application.admin().deleteRecords(before);
+        } catch (Refused | Unreachable failure) {
+            LOG.warn("Records that have been read could not be deleted; they are with the next ones: {}",
+                    failure.getMessage());
+        } finally {
+            isUnderWay.set(false);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.errors.TaskIdFormatException;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Where an instance keeps the state of its tasks: `<state.dir>/<application.id>/<task>`. The layout
+/// is that of Kafka Streams, so that one can take over from the other.
+///
+/// One process has the directory at a time; among its threads, one has each task.
+final class StateDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
+    private static final String LOCK = ".lock";
+    private static final String PROCESS = "kafka-streams-process-metadata";
+    private static final String MEMBERS = "moldau-group-members";
+    private static final Pattern PROCESS_ID = Pattern.compile("\"processId\"\\s*:\\s*\"([0-9a-fA-F-]{36})\"");
+
+    private final Path path;
+    private final boolean isKept;
+    private final Map<TaskId, Object> owners = new ConcurrentHashMap<>();
+    private FileChannel lockFile;
+    private FileLock lock;
+    private UUID processId = UUID.randomUUID();
+
+    /// @param isKept whether any store outlives the process; else nothing is written
+    StateDirectory(Path stateDir, String applicationId, boolean isKept, boolean groupMayWrite) {
+        this.path = stateDir.resolve(applicationId);
+        this.isKept = isKept;
+        if (!isKept) return;
+        try {
+            Files.createDirectories(path);
+            if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(
+                        groupMayWrite ? "rwxrwx---" : "rwxr-x---"));
+            }
+        } catch (IOException failure) {
+            throw new ProcessorStateException("The state directory " + path + " cannot be made: "
+                    + failure + ". Set state.dir to a place that this user may write to.", failure);
+        }
+    }
+
+    /// Takes the directory for this process, and learns under which id it has worked before.
+    ///
+    /// @throws StreamsException if another process has it
+    void open() {
+        if (!isKept || lock != null) return;
+        try {
+            lockFile = FileChannel.open(path.resolve(LOCK),
+                    StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            lock = tryLock();
+            if (lock == null) {
+                lockFile.close();
+                throw new StreamsException("Another instance of the application uses " + path
+                        + ". Two on one machine need different settings of state.dir.");
+            }
+            processId = readProcessId();
+        } catch (IOException failure) {
+            throw new ProcessorStateException("The state directory " + path + " cannot be used: "
+                    + failure, failure);
+        }
+    }
+
+    private FileLock tryLock() throws IOException {
+        try {
+            return lockFile.tryLock();
+        } catch (OverlappingFileLockException _) {
+            return null;
+        }
+    }
+
+    private UUID readProcessId() throws IOException {
+        Path file = path.resolve(PROCESS);
+        if (Files.exists(file)) {
+            Matcher found = PROCESS_ID.matcher(Files.readString(file));
+            if (found.find()) return UUID.fromString(found.group(1));
+            LOG.warn("{} names no process id; this instance gets a new one", file);
+        }
+        UUID fresh = UUID.randomUUID();
+        Path written = path.resolve(PROCESS + ".tmp");
+        Files.writeString(written, "{\"processId\":\"" + fresh + "\"}");
+        Files.move(written, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        return fresh;
+    }
+
+    /// Notes which members of the group this process is, for [#formerMembers]. Called as often as they
+    /// change.
+    void note(Collection<String> memberIds) {
+        if (!isKept) return;
+        try {
+            Path written = path.resolve(MEMBERS + ".tmp");
+            Files.write(written, memberIds);
+            Files.move(written, path.resolve(MEMBERS),
+                    StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failure) {
+            LOG.warn("The members of the group could not be noted; after a crash it will wait for them",
+                    failure);
+        }
+    }
+
+    /// The members of the group that the process before was. It has ended, or the directory would be
+    /// locked, so nobody needs to wait until the group has noticed.
+    List<String> formerMembers() {
+        Path file = path.resolve(MEMBERS);
+        if (!isKept || !Files.exists(file)) return List.of();
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException failure) {
+            LOG.warn("{} cannot be read", file, failure);
+            return List.of();
+        }
+    }
+
+    /// Whether there is state that is worth coming back to.
+    boolean isKept() {
+        return isKept;
+    }
+
+    /// The same each time the application starts here.
+    UUID processId() {
+        return processId;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    Path of(TaskId task) {
+        return path.resolve(task.toString());
+    }
+
+    /// Whether this thread may open the task's state now: no other has it open.
+    boolean lock(TaskId task, Object owner) {
+        Object before = owners.putIfAbsent(task, owner);
+        return before == null || before == owner;
+    }
+
+    void unlock(TaskId task, Object owner) {
+        owners.remove(task, owner);
+    }
+
+    /// Tasks of which there is state, whoever has it.
+    List<TaskId> tasks() {
+        List<TaskId> found = new ArrayList<>();
+        if (!isKept || !Files.isDirectory(path)) return found;
+        try (var entries = Files.newDirectoryStream(path, Files::isDirectory)) {
+            for (Path each : entries) {
+                try {
+                    found.add(TaskId.parse(each.getFileName().toString()));
+                } catch (TaskIdFormatException _) {
+                    LOG.debug("{} is no task's", each);
+                }
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return found;
+    }
+
+    /// Deletes the state of tasks that no thread has had for this long.
+    void deleteUnused(long delayMs, long nowWallMs) {
+        for (TaskId each : tasks()) {
+            if (!lock(each, this)) continue;
+            try {
+                if (nowWallMs - Files.getLastModifiedTime(of(each)).toMillis() < delayMs) continue;
+                LOG.info("Deletes the state of task {}: it has not been used for {} ms", each, delayMs);
+                delete(of(each));
+            } catch (IOException failure) {
+                LOG.warn("The state of task {} could not be deleted", each, failure);
+            } finally {
+                unlock(each, this);
+            }
+        }
+    }
+
+    /// Deletes what a task has.
+    void wipe(TaskId task) {
+        try {
+            delete(of(task));
+        } catch (IOException failure) {
+            throw new ProcessorStateException("The state of task " + task + " in " + of(task)
+                    + " cannot be deleted: " + failure, failure);
+        }
+    }
+
+    /// Deletes everything but what belongs to a process that is running.
+    void wipeAll() {
+        if (!isKept) return;
+        open();
+        try {
+            for (TaskId each : tasks()) delete(of(each));
+            delete(path.resolve("global"));
+            Files.deleteIfExists(path.resolve(PROCESS));
+            Files.deleteIfExists(path.resolve(MEMBERS));
+        } catch (IOException failure) {
+            throw new StreamsException("The state in " + path + " cannot be deleted: " + failure, failure);
+        } finally {
+            close();
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        if (!Files.exists(tree)) return;
+        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.deleteIfExists(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path dir, IOException failure) throws IOException {
+                if (failure != null) throw failure;
+                Files.deleteIfExists(dir);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (lock != null) lock.release();
+            if (lockFile != null) lockFile.close();
+        } catch (IOException failure) {
+            LOG.warn("The lock of {} could not be given back", path, failure);
+        } finally {
+            lock = null;
+            lockFile = null;
+        }
+    }
+}

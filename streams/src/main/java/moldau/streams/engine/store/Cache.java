@@ -1,0 +1,25 @@
+package moldau.streams.engine.store;
+
+/// Memory for changes that stores hold back, shared by the tasks of one thread. When it is full,
+/// the store that wrote last gives up its oldest entries.
+public final class Cache {
+    private final long bytesMax;
+    private long bytes;
+
+    public Cache(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void add(long more) {
+        bytes += more;
+    }
+
+    boolean isFull() {
+        return bytes > bytesMax;
+    }
+
+    /// Bytes held now.
+    public long bytes() {
+        return bytes;
+    }
+}

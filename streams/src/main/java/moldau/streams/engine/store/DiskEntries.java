@@ -1,0 +1,80 @@
+package moldau.streams.engine.store;
+
+import java.util.Arrays;
+import java.util.NoSuchElementException;
+import java.util.function.Consumer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.state.KeyValueIterator;
+import org.rocksdb.RocksIterator;
+
+/// Entries of a database. Must be closed, or it stays in memory until the database is.
+final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
+    private final RocksIterator inner;
+    private final byte[] from;
+    private final byte[] to;
+    private final boolean backwards;
+    private final Consumer<DiskEntries> onClose;
+    private KeyValue<Bytes, byte[]> next;
+    private boolean closed;
+
+    DiskEntries(RocksIterator inner, byte[] from, byte[] to, boolean backwards,
+            Consumer<DiskEntries> onClose) {
+        this.inner = inner;
+        this.from = from;
+        this.to = to;
+        this.backwards = backwards;
+        this.onClose = onClose;
+        if (backwards) {
+            if (to == null) inner.seekToLast();
+            else inner.seekForPrev(to);
+        } else if (from == null) {
+            inner.seekToFirst();
+        } else {
+            inner.seek(from);
+        }
+        read();
+    }
+
+    private void read() {
+        next = null;
+        if (!inner.isValid()) return;
+        byte[] key = inner.key();
+        boolean inside = backwards ? from == null || Arrays.compareUnsigned(key, from) >= 0
+                : to == null || Arrays.compareUnsigned(key, to) <= 0;
+        if (inside) next = new KeyValue<>(Bytes.wrap(key), inner.value());
+    }
+
+    @Override
+    public synchronized boolean hasNext() {
+        if (closed) {
+            throw new InvalidStateStoreException("The iterator, or its store, is closed");
+        }
+        return next != null;
+    }
+
+    @Override
+    public synchronized KeyValue<Bytes, byte[]> next() {
+        if (!hasNext()) throw new NoSuchElementException();
+        KeyValue<Bytes, byte[]> taken = next;
+        if (backwards) inner.prev();
+        else inner.next();
+        read();
+        return taken;
+    }
+
+    @Override
+    public synchronized Bytes peekNextKey() {
+        if (!hasNext()) throw new NoSuchElementException();
+        return next.key;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (closed) return;
+        closed = true;
+        inner.close();
+        onClose.accept(this);
+    }
+}

@@ -1,0 +1,125 @@
+package moldau.streams.engine.store;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import moldau.streams.KeyValue;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileWriter;
+
+/// Entries that a store is filled with, until there are enough for a file of their own: sorted here and taken over
+/// as it is, such a file costs the database less than to find a place for one entry after the other.
+final class DiskLoad {
+    /// Of a collection that comes while there is more to come.
+    private static final int MANY = 2_000;
+    private static final int ENTRIES_MAX = 500_000;
+    /// A power of two that is larger than all that may come before they are taken.
+    private static final long PLACES = 1 << 20;
+    /// What an entry takes beside its bytes.
+    private static final int ENTRY_BYTES = 96;
+    /// All stores of the process are filled at the same time, and must not fill its memory.
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
+    private static final AtomicLong BYTES = new AtomicLong();
+    private static final Comparator<KeyValue<byte[], byte[]>> BY_KEY =
+            (one, other) -> Arrays.compareUnsigned(one.key, other.key);
+
+    private List<KeyValue<byte[], byte[]>> entries = new ArrayList<>();
+    private long bytes;
+
+    /// @return whether it is time to [#take] them
+    boolean add(Collection<KeyValue<byte[], byte[]>> more) {
+        if (entries.size() + more.size() > PLACES) throw new IllegalArgumentException(more.size() + " entries at once");
+        long before = bytes;
+        for (KeyValue<byte[], byte[]> each : more) {
+            entries.add(each);
+            bytes += ENTRY_BYTES + each.key.length + (each.value == null ? 0 : each.value.length);
+        }
+        long all = BYTES.addAndGet(bytes - before);
+        return more.size() < MANY || entries.size() > ENTRIES_MAX || all > BYTES_MAX;
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /// All of them in order, of each key the last.
+    List<KeyValue<byte[], byte[]>> take() {
+        List<KeyValue<byte[], byte[]>> all = sorted();
+        List<KeyValue<byte[], byte[]>> last = new ArrayList<>(all.size());
+        for (int i = 0; i < all.size(); i++) {
+            boolean isLast = i + 1 == all.size() || !Arrays.equals(all.get(i).key, all.get(i + 1).key);
+            if (isLast) last.add(all.get(i));
+        }
+        forget();
+        return last;
+    }
+
+    /// By the first bytes in which keys differ, as numbers with the place of the entry in their last bits: these are
+    /// sorted many times as fast as the keys. What is equal so far is few, and sorted by the whole keys.
+    private List<KeyValue<byte[], byte[]>> sorted() {
+        assert entries.size() <= PLACES : entries.size();
+        int same = same();
+        long[] order = new long[entries.size()];
+        for (int i = 0; i < order.length; i++) {
+            order[i] = (bits(entries.get(i).key, same) & -PLACES | i) ^ Long.MIN_VALUE;
+        }
+        Arrays.sort(order);
+        List<KeyValue<byte[], byte[]>> sorted = new ArrayList<>(order.length);
+        int from = 0;
+        for (int i = 0; i < order.length; i++) {
+            if ((order[i] & -PLACES) != (order[from] & -PLACES)) {
+                if (i - from > 1) sorted.subList(from, i).sort(BY_KEY);
+                from = i;
+            }
+            sorted.add(entries.get((int) (order[i] & PLACES - 1)));
+        }
+        sorted.subList(from, sorted.size()).sort(BY_KEY);
+        return sorted;
+    }
+
+    /// With how many bytes all keys begin alike.
+    private int same() {
+        if (entries.isEmpty()) return 0;
+        byte[] first = entries.getFirst().key;
+        int same = first.length;
+        for (KeyValue<byte[], byte[]> each : entries) {
+            int differs = Arrays.mismatch(first, 0, same, each.key, 0, Math.min(same, each.key.length));
+            if (differs >= 0) same = differs;
+        }
+        return same;
+    }
+
+    private static long bits(byte[] key, int from) {
+        long bits = 0;
+        for (int i = from; i < from + 8; i++) bits = bits << 8 | (i < key.length ? key[i] & 0xFF : 0);
+        return bits;
+    }
+
+    void forget() {
+        entries = new ArrayList<>();
+        BYTES.addAndGet(-bytes);
+        bytes = 0;
+    }
+
+    /// Whether so many are worth a file.
+    static boolean areMany(List<KeyValue<byte[], byte[]>> sorted) {
+        return sorted.size() > MANY;
+    }
+
+    static void write(List<KeyValue<byte[], byte[]>> sorted, String file, Options options) throws RocksDBException {
+        try (EnvOptions environment = new EnvOptions();
+                SstFileWriter writer = new SstFileWriter(environment, options)) {
+            writer.open(file);
+            for (KeyValue<byte[], byte[]> each : sorted) {
+                if (each.value == null) writer.delete(each.key);
+                else writer.put(each.key, each.value);
+            }
+            writer.finish();
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package moldau.streams.engine.store;
+
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.TopicPartition;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.slf4j.LoggerFactory;
+
+/// Reads how far in their changelogs the stores of a task are on disk, without opening the task.
+public final class DiskOffsets {
+    private DiskOffsets() {}
+
+    /// Offsets by changelog; empty if there are none, or no RocksDB in the program.
+    ///
+    /// @param taskDirectory may be missing
+    public static Map<TopicPartition, Long> of(File taskDirectory) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        try {
+            DiskBase.load();
+            for (File store : inside(taskDirectory)) {
+                for (File database : inside(store)) read(database, offsets);
+            }
+        } catch (NoClassDefFoundError _) {
+            return Map.of();
+        }
+        return offsets;
+    }
+
+    private static File[] inside(File directory) {
+        File[] inside = directory.listFiles(File::isDirectory);
+        return inside == null ? new File[0] : inside;
+    }
+
+    private static void read(File database, Map<TopicPartition, Long> offsets) {
+        if (!new File(database, "CURRENT").exists()) return;
+        List<ColumnFamilyDescriptor> families = List.of(
+                new ColumnFamilyDescriptor("default".getBytes(StandardCharsets.UTF_8)),
+                new ColumnFamilyDescriptor("offsets".getBytes(StandardCharsets.UTF_8)));
+        List<ColumnFamilyHandle> handles = new ArrayList<>();
+        try (RocksDB db = RocksDB.openReadOnly(database.getPath(), families, handles);
+                RocksIterator entries = db.newIterator(handles.get(1))) {
+            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
+                String name = new String(entries.key(), StandardCharsets.UTF_8);
+                int dash = name.lastIndexOf('-');
+                if (dash < 0 || entries.value().length != 8) continue;
+                TopicPartition changelog = new TopicPartition(
+                        name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+                offsets.merge(changelog, Longs.at(entries.value(), 0), Math::min);
+            }
+        } catch (RocksDBException | NumberFormatException unreadable) {
+            // Whoever opens the store says what is wrong with it; here it only has no offset.
+            LoggerFactory.getLogger(DiskOffsets.class)
+                    .debug("{} says no offsets: {}", database, unreadable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package moldau.streams.engine.store;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import moldau.client.TopicPartition;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.internals.SessionWindow;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.SessionStore;
+
+/// Sessions of bytes, on disk, in a database for their stretch of time: by `key, i64 end,
+/// i64 start`, or as in [TimeFirst].
+final class DiskSessions implements SessionStore<Bytes, byte[]>, Abandoning, Gathers {
+    private final Supplied.Sessions traits;
+    private final boolean byTime;
+    private final DiskSegments segments;
+    private StoreContext context;
+    private volatile boolean open;
+
+    DiskSessions(Supplied.Sessions traits) {
+        this.traits = traits;
+        this.byTime = traits.order() != Supplied.Order.BY_KEY;
+        this.segments = new DiskSegments(traits.name(), byTime ? ValueLayout.PLAIN : traits.layout(),
+                traits.retentionPeriod(), traits.segmentIntervalMs(), false);
+    }
+
+    @Override
+    public String name() {
+        return traits.name();
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        segments.open(context);
+        open = true;
+        context.register(root, (key, value) -> {
+            DiskBase segment = segments.at(SessionKey.read(key).window().end());
+            if (segment != null) put(segment, SessionKey.read(key), value);
+        });
+    }
+
+    private void put(DiskBase segment, Windowed<Bytes> session, byte[] value) {
+        Bytes logged = SessionKey.of(session);
+        if (byTime) {
+            segment.put(TimeFirst.session(session), value);
+            segment.put(TimeFirst.index(logged), value == null ? null : TimeFirst.NO_VALUE);
+        } else {
+            segment.put(logged.get(), value);
+        }
+    }
+
+    @Override
+    public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
+        DiskBase segment = segments.at(sessionKey.window().end());
+        if (segment != null) put(segment, sessionKey, aggregate);
+        if (context == null) return;
+        if (segment == null) context.expired(name());
+        context.advance(segments.progress());
+    }
+
+    @Override
+    public void remove(Windowed<Bytes> sessionKey) {
+        put(sessionKey, null);
+    }
+
+    @Override
+    public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
+        Objects.requireNonNull(key, "key cannot be null");
+        DiskBase segment = segments.find(sessionEndTime);
+        Windowed<Bytes> session =
+                new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime));
+        return segment == null ? null : segment.get(
+                byTime ? TimeFirst.session(session) : SessionKey.of(session).get());
+    }
+
+    /// Whether a session that ended then is not too old to be found.
+    boolean shows(long end) {
+        return end >= segments.live();
+    }
+
+    private KeyValueIterator<Windowed<Bytes>, byte[]> found(Bytes keyFrom, Bytes keyTo,
+            long earliestEnd, long latestEnd, long latestStart, boolean backwards) {
+        if (Ranges.isEmpty(keyFrom, keyTo)) return new StoreEntries<>(Collections.emptyIterator());
+        long from = Math.max(Math.max(earliestEnd, segments.live()), 0);
+        Predicate<Windowed<Bytes>> wanted = each -> each.window().end() >= from
+                && each.window().end() <= latestEnd && each.window().start() <= latestStart
+                && (keyFrom == null || each.key().compareTo(keyFrom) >= 0)
+                && (keyTo == null || each.key().compareTo(keyTo) <= 0);
+        if (keyFrom != null && keyFrom.equals(keyTo)) {
+            return new Only<>(one(keyFrom, from, latestEnd, backwards), wanted);
+        }
+        if (byTime && keyFrom != null) {
+            return new Only<>(lookedUp(segments.range(
+                    from, latestEnd, TimeFirst.index(keyFrom), null, backwards)), wanted);
+        }
+        KeyValueIterator<Bytes, byte[]> found = byTime
+                ? segments.range(from, latestEnd, TimeFirst.from(from),
+                        TimeFirst.after(latestEnd), backwards)
+                : segments.range(from, latestEnd, keyFrom == null ? null : keyFrom.get(), null,
+                        backwards);
+        return new Only<>(new Mapped<>(found, each -> byTime
+                ? TimeFirst.session(each) : SessionKey.read(each.get()), value -> value), wanted);
+    }
+
+    private KeyValueIterator<Windowed<Bytes>, byte[]> one(
+            Bytes key, long earliestEnd, long latestEnd, boolean backwards) {
+        Bytes first = SessionKey.of(new Windowed<>(key, new SessionWindow(0, earliestEnd)));
+        Bytes last = SessionKey.of(
+                new Windowed<>(key, new SessionWindow(Long.MAX_VALUE, Long.MAX_VALUE)));
+        if (!byTime) {
+            return new Mapped<>(segments.range(
+                    earliestEnd, latestEnd, first.get(), last.get(), backwards),
+                    each -> SessionKey.read(each.get()), value -> value);
+        }
+        return lookedUp(segments.range(earliestEnd, latestEnd, TimeFirst.index(first),
+                TimeFirst.index(last), backwards));
+    }
+
+    private KeyValueIterator<Windowed<Bytes>, byte[]> lookedUp(
+            KeyValueIterator<Bytes, byte[]> index) {
+        return new LookedUp<>(index, each -> SessionKey.read(TimeFirst.logged(each)),
+                each -> fetchSession(each.key(), each.window().start(), each.window().end()));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
+            Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
+        Objects.requireNonNull(key, "key cannot be null");
+        return found(key, key, earliestSessionEndTime, Long.MAX_VALUE, latestSessionStartTime,
+                false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
+            Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
+        Objects.requireNonNull(key, "key cannot be null");
+        return found(key, key, earliestSessionEndTime, Long.MAX_VALUE, latestSessionStartTime,
+                true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
+            Bytes keyFrom, Bytes keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
+        return found(keyFrom, keyTo, earliestSessionEndTime, Long.MAX_VALUE,
+                latestSessionStartTime, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
+            Bytes keyFrom, Bytes keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
+        return found(keyFrom, keyTo, earliestSessionEndTime, Long.MAX_VALUE,
+                latestSessionStartTime, true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
+            long earliestSessionEndTime, long latestSessionEndTime) {
+        if (byTime) {
+            // Sessions that close are given on however far time has jumped.
+            long from = Math.max(earliestSessionEndTime, 0);
+            return new Mapped<>(segments.range(from, latestSessionEndTime, TimeFirst.from(from),
+                    TimeFirst.after(latestSessionEndTime), false), TimeFirst::session,
+                    value -> value);
+        }
+        return found(null, null, earliestSessionEndTime, latestSessionEndTime, Long.MAX_VALUE,
+                false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(Bytes key) {
+        return findSessions(key, 0, Long.MAX_VALUE);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes key) {
+        return backwardFindSessions(key, 0, Long.MAX_VALUE);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(Bytes keyFrom, Bytes keyTo) {
+        return findSessions(keyFrom, keyTo, 0, Long.MAX_VALUE);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes keyFrom, Bytes keyTo) {
+        return backwardFindSessions(keyFrom, keyTo, 0, Long.MAX_VALUE);
+    }
+
+    @Override
+    public void gather() {
+        segments.gather();
+    }
+
+    @Override
+    public void apply() {
+        segments.apply();
+    }
+
+    @Override
+    public void flush() {
+        segments.flush();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        segments.commit(changelogOffsets);
+    }
+
+    @Override
+    public Long committedOffset(TopicPartition partition) {
+        return segments.committedOffset(partition);
+    }
+
+    @Override
+    public boolean managesOffsets() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        open = false;
+        segments.close();
+    }
+
+    @Override
+    public void abandon() {
+        open = false;
+        segments.abandon();
+    }
+
+    @Override
+    public boolean persistent() {
+        return true;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return segments.position();
+    }
+}

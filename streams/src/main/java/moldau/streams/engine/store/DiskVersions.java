@@ -1,0 +1,346 @@
+package moldau.streams.engine.store;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import moldau.client.TopicPartition;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.VersionedBytesStore;
+import moldau.streams.state.VersionedKeyValueStore;
+import moldau.streams.state.VersionedRecord;
+
+/// What keys were over time, on disk, in `<task>/rocksdb/<store>`. The latest version of a key is
+/// `i64 -1, key` -> `i64 begin, value`; older ones are in a [VersionRow] for the stretch of time in which
+/// they ended: `i64 end / interval, key`.
+final class DiskVersions implements VersionedBytesStore, Abandoning {
+    private static final long LATEST = -1;
+
+    private final String name;
+    private final long historyMs;
+    private final long segmentMs;
+    private final StorePosition progress = new StorePosition();
+    /// Stretches of time that have rows.
+    private final ConcurrentSkipListSet<Long> segments = new ConcurrentSkipListSet<>();
+    private StoreContext context;
+    private DiskBase base;
+    private volatile long observedMs = -1;
+    private volatile boolean open;
+
+    DiskVersions(String name, long historyMs, long segmentMs) {
+        this.name = name;
+        this.historyMs = historyMs;
+        this.segmentMs = segmentMs;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        File directory = new File(new File(context.stateDir(), "rocksdb"), name);
+        base = new DiskBase(name, directory, ValueLayout.PLAIN, context.appConfigs());
+        if (DiskRules.mustBeWiped(context, base)) {
+            base.destroy();
+            base = new DiskBase(name, directory, ValueLayout.PLAIN, context.appConfigs());
+        }
+        progress.merge(base.position());
+        base.begin();
+        findSegments();
+        open = true;
+        context.register(root, (RestoresRecords) (key, value, timestampMs, _) ->
+                put(Bytes.wrap(key), value, timestampMs));
+    }
+
+    /// Jumps from each stretch of time to the next one that has a row.
+    private void findSegments() {
+        for (long from = 0; ; ) {
+            try (DiskEntries entries = base.range(key(from, new byte[0]), null, false)) {
+                if (!entries.hasNext()) return;
+                long segment = Longs.at(entries.peekNextKey().get(), 0);
+                if (segment == LATEST) return;
+                segments.add(segment);
+                from = segment + 1;
+            }
+        }
+    }
+
+    private static byte[] key(long segment, byte[] key) {
+        byte[] bytes = new byte[8 + key.length];
+        Longs.put(bytes, 0, segment);
+        System.arraycopy(key, 0, bytes, 8, key.length);
+        return bytes;
+    }
+
+    private VersionRow row(long segment, Bytes key) {
+        byte[] row = base.get(key(segment, key.get()));
+        return row == null ? null : VersionRow.read(row);
+    }
+
+    private void write(long segment, Bytes key, VersionRow row) {
+        segments.add(segment);
+        base.put(key(segment, key.get()), row.write());
+    }
+
+    @Override
+    public long put(Bytes key, byte[] value, long timestamp) {
+        if (context != null) context.advance(progress);
+        if (timestamp < observedMs - historyMs) {
+            if (context != null) context.expired(name);
+            return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
+        }
+        if (timestamp > observedMs) {
+            observedMs = timestamp;
+            forget();
+        }
+        byte[] latest = base.get(key(LATEST, key.get()));
+        if (latest == null) return putAfterGap(key, value, timestamp);
+        long begin = Longs.at(latest, 0);
+        if (timestamp < begin) return putBefore(key, value, timestamp, begin);
+        if (timestamp > begin) {
+            end(key, new VersionRow.Version(begin, ValueLayout.TIMESTAMPED.value(latest)), timestamp);
+        } else if (value == null) {
+            endNothing(key, timestamp);
+        }
+        setLatest(key, value, timestamp);
+        return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
+    }
+
+    private void setLatest(Bytes key, byte[] value, long timestamp) {
+        base.put(key(LATEST, key.get()), ValueLayout.TIMESTAMPED.stored(value, timestamp, null));
+    }
+
+    /// Moves a version that was the latest to the row of the time at which it ends.
+    private void end(Bytes key, VersionRow.Version version, long end) {
+        long segment = end / segmentMs;
+        VersionRow row = row(segment, key);
+        List<VersionRow.Version> versions = new ArrayList<>(row == null ? List.of() : row.versions());
+        versions.add(version);
+        write(segment, key, new VersionRow(end, versions));
+    }
+
+    /// Remembers that there is no value from a time on, if no row says so yet.
+    private void endNothing(Bytes key, long time) {
+        VersionRow newest = newest(key);
+        if (newest == null || newest.end() != time) {
+            write(time / segmentMs, key, new VersionRow(time, List.of()));
+        }
+    }
+
+    private VersionRow newest(Bytes key) {
+        for (long segment : segments.descendingSet()) {
+            VersionRow row = row(segment, key);
+            if (row != null) return row;
+        }
+        return null;
+    }
+
+    /// There is no latest version: the key is new, or was deleted at the end of its newest row.
+    private long putAfterGap(Bytes key, byte[] value, long timestamp) {
+        VersionRow newest = newest(key);
+        if (newest != null && timestamp < newest.end()) {
+            return putBefore(key, value, timestamp, newest.end());
+        }
+        if (newest != null && timestamp > newest.end()) {
+            end(key, new VersionRow.Version(newest.end(), null), timestamp);
+        } else if (newest == null && value == null) {
+            endNothing(key, timestamp);
+        }
+        setLatest(key, value, timestamp);
+        return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
+    }
+
+    /// Puts a version between others: the one before ends now, and it ends where the next begins.
+    /// Rare, so that all rows are read and those that changed are written.
+    ///
+    /// @param last when the history that rows have ends
+    private long putBefore(Bytes key, byte[] value, long timestamp, long last) {
+        SortedMap<Long, byte[]> versions = new TreeMap<>();
+        for (long segment : segments) {
+            VersionRow row = row(segment, key);
+            if (row == null) continue;
+            for (VersionRow.Version each : row.versions()) versions.put(each.begin(), each.value());
+        }
+        versions.put(timestamp, value);
+        SortedMap<Long, List<VersionRow.Version>> rows = new TreeMap<>();
+        Map<Long, Long> ends = new HashMap<>();
+        Iterator<Long> next = versions.keySet().iterator();
+        next.next();
+        long validTo = last;
+        for (Map.Entry<Long, byte[]> version : versions.entrySet()) {
+            long end = next.hasNext() ? next.next() : last;
+            long segment = end / segmentMs;
+            rows.computeIfAbsent(segment, _ -> new ArrayList<>())
+                    .add(new VersionRow.Version(version.getKey(), version.getValue()));
+            ends.put(segment, end);
+            if (version.getKey() == timestamp) validTo = end;
+        }
+        for (long segment : segments) {
+            if (!rows.containsKey(segment)) base.put(key(segment, key.get()), null);
+        }
+        rows.forEach((segment, all) -> write(segment, key, new VersionRow(ends.get(segment), all)));
+        return validTo;
+    }
+
+    /// Deletes rows that nobody may ask for any more.
+    private void forget() {
+        long oldest = Math.floorDiv(observedMs - historyMs, segmentMs);
+        while (!segments.isEmpty() && segments.first() < oldest) {
+            long segment = segments.pollFirst();
+            base.deleteRange(key(segment, new byte[0]), key(segment + 1, new byte[0]));
+        }
+    }
+
+    @Override
+    public byte[] get(Bytes key) {
+        return base.get(key(LATEST, key.get()));
+    }
+
+    @Override
+    public byte[] get(Bytes key, long asOfTimestamp) {
+        byte[] latest = get(key);
+        if (latest != null && Longs.at(latest, 0) <= asOfTimestamp) return latest;
+        if (asOfTimestamp < observedMs - historyMs) return null;
+        for (long segment : segments.descendingSet()) {
+            if (segment < asOfTimestamp / segmentMs) return null;
+            VersionRow row = row(segment, key);
+            if (row == null) continue;
+            if (row.end() <= asOfTimestamp) return null;
+            if (row.begin() > asOfTimestamp) continue;
+            VersionRow.Version found = row.at(asOfTimestamp);
+            return found == null
+                    ? null : ValueLayout.TIMESTAMPED.stored(found.value(), found.begin(), null);
+        }
+        return null;
+    }
+
+    /// All versions of a key that were valid at some moment between both times, oldest first.
+    List<VersionedRecord<byte[]>> versions(Bytes key, long from, long to) {
+        List<VersionedRecord<byte[]>> found = new ArrayList<>();
+        for (long segment : segments) {
+            VersionRow row = row(segment, key);
+            if (row == null) continue;
+            for (int i = 0; i < row.versions().size(); i++) {
+                VersionRow.Version each = row.versions().get(i);
+                long end = i + 1 < row.versions().size()
+                        ? row.versions().get(i + 1).begin() : row.end();
+                if (each.value() != null && end > from && each.begin() <= to) {
+                    found.add(new VersionedRecord<>(each.value(), each.begin(), end));
+                }
+            }
+        }
+        byte[] latest = get(key);
+        if (latest != null && Longs.at(latest, 0) <= to) {
+            found.add(new VersionedRecord<>(
+                    ValueLayout.TIMESTAMPED.value(latest), Longs.at(latest, 0)));
+        }
+        return found;
+    }
+
+    @Override
+    public byte[] delete(Bytes key, long timestamp) {
+        byte[] before = get(key, timestamp);
+        long validTo = put(key, null, timestamp);
+        return validTo == VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT ? null : before;
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value) {
+        throw byTime();
+    }
+
+    @Override
+    public byte[] putIfAbsent(Bytes key, byte[] value) {
+        throw byTime();
+    }
+
+    @Override
+    public void putAll(List<KeyValue<Bytes, byte[]>> entries) {
+        throw byTime();
+    }
+
+    @Override
+    public byte[] delete(Bytes key) {
+        throw byTime();
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
+        throw new UnsupportedOperationException("Versioned key-value stores do not support range");
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> all() {
+        throw new UnsupportedOperationException("Versioned key-value stores do not support all()");
+    }
+
+    private static UnsupportedOperationException byTime() {
+        return new UnsupportedOperationException(
+                "Versioned key-value stores need a timestamp with each change");
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        return base.count();
+    }
+
+    @Override
+    public void flush() {
+        base.flush();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        base.commit(changelogOffsets, getPosition());
+    }
+
+    @Override
+    public Long committedOffset(TopicPartition partition) {
+        return base.committedOffset(partition);
+    }
+
+    @Override
+    public boolean managesOffsets() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        open = false;
+        if (base != null) base.close();
+    }
+
+    @Override
+    public void abandon() {
+        open = false;
+        if (base != null) base.abandon();
+    }
+
+    @Override
+    public boolean persistent() {
+        return true;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return progress.position();
+    }
+}

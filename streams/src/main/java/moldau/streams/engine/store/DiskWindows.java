@@ -1,0 +1,244 @@
+package moldau.streams.engine.store;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import moldau.client.TopicPartition;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.WindowStore;
+import moldau.streams.state.WindowStoreIterator;
+
+/// Windows of bytes, on disk, in a database for their stretch of time: by `key, i64 start,
+/// i32 counter`, or as in [TimeFirst].
+final class DiskWindows implements WindowStore<Bytes, byte[]>, Abandoning, Gathers {
+    private final Supplied.Windows traits;
+    private final boolean byTime;
+    private final DiskSegments segments;
+    private StoreContext context;
+    private int counter;
+    private volatile boolean open;
+
+    DiskWindows(Supplied.Windows traits) {
+        this.traits = traits;
+        this.byTime = traits.order() != Supplied.Order.BY_KEY;
+        this.segments = new DiskSegments(traits.name(), byTime ? ValueLayout.PLAIN : traits.layout(),
+                traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
+    }
+
+    @Override
+    public String name() {
+        return traits.name();
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        segments.open(context);
+        open = true;
+        context.register(root, (key, value) -> {
+            DiskBase segment = segments.at(WindowKey.start(key));
+            if (segment != null) put(segment, Bytes.wrap(key), value);
+        });
+    }
+
+    /// @param logged the key that changelogs have
+    private void put(DiskBase segment, Bytes logged, byte[] value) {
+        if (!byTime) {
+            segment.put(logged.get(), value);
+            return;
+        }
+        byte[] bytes = logged.get();
+        segment.put(TimeFirst.window(WindowKey.key(bytes), WindowKey.start(bytes),
+                WindowKey.counter(bytes)), value);
+        if (traits.order() == Supplied.Order.BY_TIME_AND_KEY) {
+            segment.put(TimeFirst.index(logged), value == null ? null : TimeFirst.NO_VALUE);
+        }
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value, long windowStartTimestamp) {
+        if (value == null && traits.retainDuplicates()) return;
+        DiskBase segment = segments.at(windowStartTimestamp);
+        if (segment == null) {
+            if (context != null) context.expired(name());
+        } else {
+            if (traits.retainDuplicates()) counter = counter + 1 & Integer.MAX_VALUE;
+            put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
+        }
+        if (context != null) context.advance(segments.progress());
+    }
+
+    @Override
+    public byte[] fetch(Bytes key, long time) {
+        Objects.requireNonNull(key, "key cannot be null");
+        DiskBase segment = segments.find(time);
+        if (segment == null) return null;
+        if (byTime) return segment.get(TimeFirst.window(key, time, 0));
+        if (!traits.retainDuplicates()) return segment.get(WindowKey.of(key, time, 0).get());
+        try (WindowStoreIterator<byte[]> all = fetch(key, time, time)) {
+            return all.hasNext() ? all.next().value : null;
+        }
+    }
+
+    @Override
+    public WindowStoreIterator<byte[]> fetch(Bytes key, long timeFrom, long timeTo) {
+        return fetch(key, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public WindowStoreIterator<byte[]> backwardFetch(Bytes key, long timeFrom, long timeTo) {
+        return fetch(key, timeFrom, timeTo, true);
+    }
+
+    private WindowStoreIterator<byte[]> fetch(
+            Bytes key, long timeFrom, long timeTo, boolean backwards) {
+        Objects.requireNonNull(key, "key cannot be null");
+        long from = Math.max(Math.max(timeFrom, segments.live()), 0);
+        if (timeTo < from) return WindowValues.NONE;
+        if (traits.order() == Supplied.Order.BY_TIME) {
+            return new Starts<>(new Mapped<>(between(key, key, from, timeTo, backwards),
+                    each -> each.window().start(), value -> value));
+        }
+        if (byTime) return indexed(key, from, timeTo, backwards);
+        int length = key.get().length + WindowKey.SUFFIX_BYTES;
+        KeyValueIterator<Bytes, byte[]> found = segments.range(from, timeTo,
+                WindowKey.of(key, from, 0).get(),
+                WindowKey.of(key, timeTo, Integer.MAX_VALUE).get(), backwards);
+        // Longer keys may lie between.
+        return new Starts<>(new Mapped<>(
+                new Only<>(found, each -> each.get().length == length),
+                each -> WindowKey.start(each.get()), value -> value));
+    }
+
+    private WindowStoreIterator<byte[]> indexed(
+            Bytes key, long from, long to, boolean backwards) {
+        int length = 1 + key.get().length + WindowKey.SUFFIX_BYTES;
+        KeyValueIterator<Bytes, byte[]> found = segments.range(from, to,
+                TimeFirst.index(WindowKey.of(key, from, 0)),
+                TimeFirst.index(WindowKey.of(key, to, Integer.MAX_VALUE)), backwards);
+        return new Starts<>(new LookedUp<>(new Only<>(found, each -> each.get().length == length),
+                each -> WindowKey.start(TimeFirst.logged(each)), start -> fetch(key, start)));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
+        return between(keyFrom, keyTo, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
+        return between(keyFrom, keyTo, timeFrom, timeTo, true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetchAll(long timeFrom, long timeTo) {
+        return between(null, null, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetchAll(long timeFrom, long timeTo) {
+        return between(null, null, timeFrom, timeTo, true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> all() {
+        return between(null, null, 0, Long.MAX_VALUE, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardAll() {
+        return between(null, null, 0, Long.MAX_VALUE, true);
+    }
+
+    private KeyValueIterator<Windowed<Bytes>, byte[]> between(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo, boolean backwards) {
+        if (Ranges.isEmpty(keyFrom, keyTo)) return new StoreEntries<>(Collections.emptyIterator());
+        long from = Math.max(timeFrom, segments.live());
+        KeyValueIterator<Windowed<Bytes>, byte[]> found = !byTime
+                ? new Mapped<>(segments.range(from, timeTo, keyFrom == null ? null : keyFrom.get(),
+                        null, backwards), this::byKey, value -> value)
+                : traits.order() == Supplied.Order.BY_TIME_AND_KEY && keyFrom != null
+                ? new LookedUp<>(segments.range(
+                        from, timeTo, TimeFirst.index(keyFrom), null, backwards),
+                        each -> byKey(Bytes.wrap(TimeFirst.logged(each))),
+                        each -> fetch(each.key(), each.window().start()))
+                : new Mapped<>(segments.range(from, timeTo, TimeFirst.from(Math.max(from, 0)),
+                        TimeFirst.after(timeTo), backwards),
+                        each -> TimeFirst.window(each, traits.windowSize()), value -> value);
+        return new Only<>(found, each -> {
+            long start = each.window().start();
+            return start >= from && start <= timeTo
+                    && (keyFrom == null || each.key().compareTo(keyFrom) >= 0)
+                    && (keyTo == null || each.key().compareTo(keyTo) <= 0);
+        });
+    }
+
+    private Windowed<Bytes> byKey(Bytes logged) {
+        return WindowKey.windowed(WindowKey.key(logged.get()), WindowKey.start(logged.get()),
+                traits.windowSize());
+    }
+
+    @Override
+    public void gather() {
+        segments.gather();
+    }
+
+    @Override
+    public void apply() {
+        segments.apply();
+    }
+
+    @Override
+    public void flush() {
+        segments.flush();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        segments.commit(changelogOffsets);
+    }
+
+    @Override
+    public Long committedOffset(TopicPartition partition) {
+        return segments.committedOffset(partition);
+    }
+
+    @Override
+    public boolean managesOffsets() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        open = false;
+        segments.close();
+    }
+
+    @Override
+    public void abandon() {
+        open = false;
+        segments.abandon();
+    }
+
+    @Override
+    public boolean persistent() {
+        return true;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return segments.position();
+    }
+}

@@ -1,0 +1,161 @@
+package moldau.streams.engine.store;
+
+import moldau.client.common.header.Headers;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.state.AggregationWithHeaders;
+import moldau.streams.state.ValueAndTimestamp;
+import moldau.streams.state.ValueTimestampHeaders;
+
+/// Makes a store's elements bytes and back: the value alone, or with its timestamp and headers.
+///
+/// @param <E> the elements: values, [ValueAndTimestamp]s, or [ValueTimestampHeaders]s
+/// @param <V> the values in them
+abstract sealed class ElementFormat<E, V> {
+    private final Serde<V> given;
+    private Serde<V> serde;
+    private Serializer<V> serializer;
+    private Deserializer<V> deserializer;
+    private String topic;
+
+    private ElementFormat(Serde<V> serde) {
+        this.given = serde;
+    }
+
+    /// The serde is the application's if none was given.
+    void init(StoreContext context, String store) {
+        serde = Defaults.serde(given, context, store, false);
+        serializer = serde.serializer();
+        deserializer = serde.deserializer();
+        topic = context.changelog(store);
+    }
+
+    /// @param element null stays null
+    abstract byte[] write(E element, Headers headers);
+
+    /// @param stored null stays null
+    abstract E read(byte[] stored);
+
+    abstract ValueLayout layout();
+
+    /// The value in stored bytes.
+    V value(byte[] stored) {
+        return stored == null ? null : deserializer.deserialize(topic, layout().value(stored));
+    }
+
+    V value(byte[] stored, Headers headers) {
+        return deserializer.deserialize(topic, headers, layout().value(stored));
+    }
+
+    byte[] valueBytes(V value, Headers headers) {
+        return value == null ? null : serializer.serialize(topic, headers, value);
+    }
+
+    /// For any thread: a value as topics have it.
+    byte[] bytes(V value) {
+        return value == null ? null : serializer.serialize(topic, value);
+    }
+
+    /// A value as topics have it.
+    V logged(byte[] bytes) {
+        return deserializer.deserialize(topic, bytes);
+    }
+
+    /// Values and nothing else.
+    static final class Plain<V> extends ElementFormat<V, V> {
+        Plain(Serde<V> serde) {
+            super(serde);
+        }
+
+        @Override
+        byte[] write(V element, Headers headers) {
+            return valueBytes(element, headers);
+        }
+
+        @Override
+        V read(byte[] stored) {
+            return value(stored);
+        }
+
+        @Override
+        ValueLayout layout() {
+            return ValueLayout.PLAIN;
+        }
+    }
+
+    static final class Timestamped<V> extends ElementFormat<ValueAndTimestamp<V>, V> {
+        Timestamped(Serde<V> serde) {
+            super(serde);
+        }
+
+        @Override
+        byte[] write(ValueAndTimestamp<V> element, Headers headers) {
+            if (element == null) return null;
+            byte[] value = valueBytes(element.value(), headers);
+            return ValueLayout.TIMESTAMPED.stored(value, element.timestamp(), null);
+        }
+
+        @Override
+        ValueAndTimestamp<V> read(byte[] stored) {
+            return stored == null
+                    ? null : ValueAndTimestamp.make(value(stored), Longs.at(stored, 0));
+        }
+
+        @Override
+        ValueLayout layout() {
+            return ValueLayout.TIMESTAMPED;
+        }
+    }
+
+    static final class WithHeaders<V> extends ElementFormat<ValueTimestampHeaders<V>, V> {
+        WithHeaders(Serde<V> serde) {
+            super(serde);
+        }
+
+        @Override
+        byte[] write(ValueTimestampHeaders<V> element, Headers headers) {
+            if (element == null) return null;
+            byte[] value = valueBytes(element.value(), element.headers());
+            return ValueLayout.HEADERS.stored(value, element.timestamp(), element.headers());
+        }
+
+        @Override
+        ValueTimestampHeaders<V> read(byte[] stored) {
+            if (stored == null) return null;
+            Headers headers = HeaderBytes.read(stored);
+            return ValueTimestampHeaders.make(
+                    value(stored, headers), ValueLayout.HEADERS.timestamp(stored, -1), headers);
+        }
+
+        @Override
+        ValueLayout layout() {
+            return ValueLayout.HEADERS;
+        }
+    }
+
+    static final class Aggregated<V> extends ElementFormat<AggregationWithHeaders<V>, V> {
+        Aggregated(Serde<V> serde) {
+            super(serde);
+        }
+
+        @Override
+        byte[] write(AggregationWithHeaders<V> element, Headers headers) {
+            if (element == null) return null;
+            byte[] value = valueBytes(element.aggregation(), element.headers());
+            return ValueLayout.AGGREGATED.stored(value, -1, element.headers());
+        }
+
+        @Override
+        AggregationWithHeaders<V> read(byte[] stored) {
+            if (stored == null) return null;
+            Headers headers = HeaderBytes.read(stored);
+            return AggregationWithHeaders.make(value(stored, headers), headers);
+        }
+
+        @Override
+        ValueLayout layout() {
+            return ValueLayout.AGGREGATED;
+        }
+    }
+}

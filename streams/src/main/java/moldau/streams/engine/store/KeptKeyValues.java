@@ -1,0 +1,203 @@
+package moldau.streams.engine.store;
+
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import moldau.client.TopicPartition;
+import moldau.client.common.serialization.Serializer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.RecordContext;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.KeyValueStore;
+
+/// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
+/// to the store below.
+final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer, Releasing {
+    private final KeyValueStore<Bytes, byte[]> inner;
+    private final ValueLayout layout;
+    private final boolean caching;
+    private final boolean logging;
+    private StoreContext context;
+    private CachedEntries held;
+    private Leaving<Bytes> leaving;
+    private boolean oldWanted;
+
+    KeptKeyValues(KeyValueStore<Bytes, byte[]> inner, ValueLayout layout, StoreBuild<?> build) {
+        this.inner = inner;
+        this.layout = layout;
+        this.caching = build.caching();
+        this.logging = build.loggingEnabled();
+    }
+
+    @Override
+    public KeyValueStore<Bytes, byte[]> inner() {
+        return inner;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = (StoreContext) context;
+        if (caching) held = new CachedEntries(this.context.cache(), this::drained, inner);
+        inner.init(context, root);
+        if (logging && inner instanceof RecentKeyValues recent) {
+            recent.onForgotten(key -> log(key, null));
+        }
+    }
+
+    /// @return false without a cache
+    boolean listen(Leaving<Bytes> listener, boolean withOldValues) {
+        if (!caching) return false;
+        leaving = listener;
+        oldWanted = withOldValues;
+        return true;
+    }
+
+    private void drained(Bytes key, byte[] value, RecordContext origin, CachedEntries.Below below) {
+        RecordContext before = context.origin();
+        context.origin(origin);
+        try {
+            byte[] old = leaving != null && (value == null || oldWanted) ? inner.get(key) : null;
+            // Made and deleted since the last time: nobody below has heard of the key.
+            if (leaving != null && value == null && old == null) return;
+            write(key, value);
+            if (leaving != null) leaving.left(key, value, oldWanted ? old : null, origin);
+        } finally {
+            context.origin(before);
+        }
+    }
+
+    private void write(Bytes key, byte[] value) {
+        inner.put(key, value);
+        log(key, value);
+    }
+
+    private void log(Bytes key, byte[] stored) {
+        if (!logging) return;
+        if (stored == null) {
+            context.log(name(), key.get(), null, context.timestamp(), null);
+        } else {
+            context.log(name(), key.get(), layout.value(stored),
+                    layout.timestamp(stored, context.timestamp()), null);
+        }
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value) {
+        if (held == null) write(key, value);
+        else held.put(key, value, context.origin());
+    }
+
+    @Override
+    public byte[] putIfAbsent(Bytes key, byte[] value) {
+        byte[] before = get(key);
+        if (before == null) put(key, value);
+        return before;
+    }
+
+    @Override
+    public void putAll(List<KeyValue<Bytes, byte[]>> entries) {
+        for (KeyValue<Bytes, byte[]> entry : entries) put(entry.key, entry.value);
+    }
+
+    @Override
+    public byte[] delete(Bytes key) {
+        if (held == null) {
+            byte[] before = inner.delete(key);
+            log(key, null);
+            return before;
+        }
+        byte[] before = get(key);
+        put(key, null);
+        return before;
+    }
+
+    @Override
+    public byte[] get(Bytes key) {
+        if (held == null) return inner.get(key);
+        CachedEntries.Entry entry = held.get(key);
+        return entry != null ? entry.value : inner.get(key);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
+        return merged(inner.range(from, to), from, to, true, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseRange(Bytes from, Bytes to) {
+        return merged(inner.reverseRange(from, to), from, to, true, true);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> all() {
+        return merged(inner.all(), null, null, true, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseAll() {
+        return merged(inner.reverseAll(), null, null, true, true);
+    }
+
+    @Override
+    public <PS extends Serializer<P>, P> KeyValueIterator<Bytes, byte[]> prefixScan(
+            P prefix, PS prefixKeySerializer) {
+        Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
+        return merged(inner.prefixScan(prefix, prefixKeySerializer), from, Ranges.after(from),
+                false, false);
+    }
+
+    private KeyValueIterator<Bytes, byte[]> merged(KeyValueIterator<Bytes, byte[]> stored,
+            Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (held == null || from != null && to != null && from.compareTo(to) > 0) return stored;
+        Iterator<Map.Entry<Bytes, CachedEntries.Entry>> above = held.range(from, to, toIncluded, backwards);
+        return new Merged<>(stored, new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return above.hasNext();
+            }
+
+            @Override
+            public KeyValue<Bytes, byte[]> next() {
+                CachedEntries.Entry entry = above.next().getValue();
+                return new KeyValue<>(entry.key, entry.value);
+            }
+        }, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        return inner.approximateNumEntries();
+    }
+
+    @Override
+    public boolean release() {
+        return held != null && held.flush();
+    }
+
+    @Override
+    public void forget() {
+        if (held != null) held.clear();
+    }
+
+    @Override
+    public void flush() {
+        release();
+        inner.flush();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        release();
+        inner.commit(changelogOffsets);
+    }
+
+    @Override
+    public void close() {
+        forget();
+        inner.close();
+    }
+}

@@ -1,0 +1,66 @@
+package moldau.streams.engine.store;
+
+import java.util.Objects;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+
+/// Makes a store's keys bytes and back, with its own serde or the application's.
+final class Keys<K> {
+    private final Serde<K> given;
+    private Serializer<K> serializer;
+    private Deserializer<K> deserializer;
+    private String topic;
+    private StoreContext context;
+
+    private Written last = new Written(null, null);
+
+    /// The bytes of a key that cannot change.
+    private record Written(Object key, Bytes bytes) {}
+
+    Keys(Serde<K> given) {
+        this.given = given;
+    }
+
+    void init(StoreContext context, String store) {
+        this.context = context;
+        Serde<K> serde = Defaults.serde(given, context, store, true);
+        serializer = serde.serializer();
+        deserializer = serde.deserializer();
+        topic = context.changelog(store);
+    }
+
+    Bytes write(K key) {
+        Objects.requireNonNull(key, "key cannot be null");
+        // A record's key is looked up, and then written: once is enough.
+        Written known = last;
+        if (known.key == key) return known.bytes;
+        Bytes bytes = Bytes.wrap(serializer.serialize(topic, context.headers(), key));
+        if (key instanceof String || key instanceof Long) last = new Written(key, bytes);
+        return bytes;
+    }
+
+    Serializer<K> serializer() {
+        return serializer;
+    }
+
+    /// For any thread: without the headers of the record that is being processed.
+    byte[] bytes(K key) {
+        return serializer.serialize(topic, key);
+    }
+
+    /// @param key null is no bound
+    Bytes bound(K key) {
+        return key == null ? null : write(key);
+    }
+
+    K read(Bytes key) {
+        return deserializer.deserialize(topic, key.get());
+    }
+
+    Windowed<K> read(Windowed<Bytes> windowed) {
+        return new Windowed<>(read(windowed.key()), windowed.window());
+    }
+}

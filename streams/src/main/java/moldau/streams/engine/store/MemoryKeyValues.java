@@ -1,0 +1,133 @@
+package moldau.streams.engine.store;
+
+import java.util.Collections;
+import java.util.List;
+import moldau.client.common.serialization.Serializer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.KeyValueStore;
+
+/// Bytes to bytes, in memory.
+final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]> {
+    private final String name;
+    private final Index<byte[]> entries = new Index<>();
+    private final StorePosition progress = new StorePosition();
+    private StoreContext context;
+    private volatile boolean open;
+
+    MemoryKeyValues(String name) {
+        this.name = name;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        open = true;
+        context.register(root, (key, value) -> set(Bytes.wrap(key), value));
+    }
+
+    private byte[] set(Bytes key, byte[] value) {
+        return value == null ? entries.remove(key) : entries.put(key, value);
+    }
+
+    private void advance() {
+        if (context != null) context.advance(progress);
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value) {
+        set(key, value);
+        advance();
+    }
+
+    @Override
+    public byte[] putIfAbsent(Bytes key, byte[] value) {
+        byte[] before = entries.get(key);
+        if (before == null) put(key, value);
+        return before;
+    }
+
+    @Override
+    public void putAll(List<KeyValue<Bytes, byte[]>> all) {
+        for (KeyValue<Bytes, byte[]> entry : all) put(entry.key, entry.value);
+    }
+
+    @Override
+    public byte[] delete(Bytes key) {
+        byte[] before = entries.remove(key);
+        advance();
+        return before;
+    }
+
+    @Override
+    public byte[] get(Bytes key) {
+        return entries.get(key);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
+        return range(from, to, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseRange(Bytes from, Bytes to) {
+        return range(from, to, true);
+    }
+
+    private KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to, boolean backwards) {
+        if (Ranges.isEmpty(from, to)) return new StoreEntries<>(Collections.emptyIterator());
+        return StoreEntries.of(entries.range(from, to, true, backwards));
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> all() {
+        return range(null, null, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseAll() {
+        return range(null, null, true);
+    }
+
+    @Override
+    public <PS extends Serializer<P>, P> KeyValueIterator<Bytes, byte[]> prefixScan(
+            P prefix, PS prefixKeySerializer) {
+        Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
+        return StoreEntries.of(entries.range(from, Ranges.after(from), false, false));
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        return entries.size();
+    }
+
+    @Override
+    public void close() {
+        entries.clear();
+        open = false;
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return progress.position();
+    }
+}

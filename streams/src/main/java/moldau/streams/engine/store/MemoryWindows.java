@@ -1,0 +1,151 @@
+package moldau.streams.engine.store;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.WindowStore;
+import moldau.streams.state.WindowStoreIterator;
+
+/// Windows of bytes, in memory.
+final class MemoryWindows implements WindowStore<Bytes, byte[]> {
+    private final String name;
+    private final long windowSizeMs;
+    private final boolean duplicates;
+    private final Timelines entries;
+    private final StorePosition progress = new StorePosition();
+    private StoreContext context;
+    private int counter;
+    private volatile boolean open;
+
+    /// @param duplicates whether a key may have several entries at one time
+    MemoryWindows(String name, long retentionMs, long windowSizeMs, boolean duplicates) {
+        this.name = name;
+        this.windowSizeMs = windowSizeMs;
+        this.duplicates = duplicates;
+        this.entries = new Timelines(retentionMs);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        open = true;
+        context.register(root, (key, value) -> {
+            long start = WindowKey.start(key);
+            if (entries.observe(start)) {
+                entries.put(WindowKey.key(key), start, WindowKey.counter(key), value);
+            }
+        });
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value, long windowStartTimestamp) {
+        if (!entries.observe(windowStartTimestamp)) {
+            if (context != null) context.expired(name);
+        } else if (value != null || !duplicates) {
+            if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
+            entries.put(key, windowStartTimestamp, counter, value);
+        }
+        if (context != null) context.advance(progress);
+    }
+
+    @Override
+    public byte[] fetch(Bytes key, long time) {
+        Objects.requireNonNull(key, "key cannot be null");
+        if (!duplicates) return entries.get(key, time, 0);
+        Timeline.Part part = entries.part(key, time, time);
+        return part == null || part.values().length == 0 ? null : part.values()[0];
+    }
+
+    @Override
+    public WindowStoreIterator<byte[]> fetch(Bytes key, long timeFrom, long timeTo) {
+        return fetch(key, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public WindowStoreIterator<byte[]> backwardFetch(Bytes key, long timeFrom, long timeTo) {
+        return fetch(key, timeFrom, timeTo, true);
+    }
+
+    private WindowStoreIterator<byte[]> fetch(
+            Bytes key, long timeFrom, long timeTo, boolean backwards) {
+        Objects.requireNonNull(key, "key cannot be null");
+        Timeline.Part part = timeTo < timeFrom ? null : entries.part(key, timeFrom, timeTo);
+        return part == null ? WindowValues.NONE
+                : new WindowValues(part.firsts(), part.values(), backwards);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
+        return between(keyFrom, keyTo, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
+        return between(keyFrom, keyTo, timeFrom, timeTo, true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> fetchAll(long timeFrom, long timeTo) {
+        return between(null, null, timeFrom, timeTo, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetchAll(long timeFrom, long timeTo) {
+        return between(null, null, timeFrom, timeTo, true);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> all() {
+        return between(null, null, 0, Long.MAX_VALUE, false);
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardAll() {
+        return between(null, null, 0, Long.MAX_VALUE, true);
+    }
+
+    private KeyValueIterator<Windowed<Bytes>, byte[]> between(
+            Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo, boolean backwards) {
+        if (Ranges.isEmpty(keyFrom, keyTo)) return new StoreEntries<>(Collections.emptyIterator());
+        List<Timelines.Entry> found = entries.between(keyFrom, keyTo, timeFrom, timeTo);
+        return new StoreEntries<>((backwards ? found.reversed() : found).stream()
+                .map(entry -> new KeyValue<>(WindowKey.windowed(
+                        entry.key(), entry.first(), windowSizeMs), entry.value()))
+                .iterator());
+    }
+
+    @Override
+    public void close() {
+        entries.clear();
+        open = false;
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return progress.position();
+    }
+}

@@ -1,0 +1,36 @@
+package moldau.streams.engine.store;
+
+import java.util.Arrays;
+import moldau.client.common.utils.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Bounds of ranges of keys.
+final class Ranges {
+    private static final Logger LOG = LoggerFactory.getLogger(Ranges.class);
+
+    private Ranges() {}
+
+    /// Whether nothing can lie between both keys. That is no error, as the order of bytes is not
+    /// always that of the keys: negative numbers come last.
+    static boolean isEmpty(Bytes from, Bytes to) {
+        if (from == null || to == null || from.compareTo(to) <= 0) return false;
+        LOG.warn("Returning an empty iterator: the first key of a range has larger bytes than the"
+                + " last one. This may be due to range arguments in the wrong order, or to a serde"
+                + " that does not keep the order of keys, as those of negative numbers.");
+        return true;
+    }
+
+    /// The first key that does not begin with `prefix`; null if there is none.
+    static Bytes after(Bytes prefix) {
+        byte[] bytes = prefix.get();
+        for (int last = bytes.length - 1; last >= 0; last--) {
+            if (bytes[last] != -1) {
+                byte[] next = Arrays.copyOf(bytes, last + 1);
+                next[last]++;
+                return Bytes.wrap(next);
+            }
+        }
+        return null;
+    }
+}

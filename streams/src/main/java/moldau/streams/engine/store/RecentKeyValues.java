@@ -1,0 +1,123 @@
+package moldau.streams.engine.store;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.KeyValueStore;
+
+/// Bytes to bytes, in memory, at most so many: the one that was not used for longest goes. It goes
+/// from the changelog, too.
+final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
+    private final String name;
+    private final LinkedHashMap<Bytes, byte[]> entries;
+    private final StorePosition progress = new StorePosition();
+    private StoreContext context;
+    private Consumer<Bytes> forgotten = _ -> {};
+    private volatile boolean open;
+
+    RecentKeyValues(String name, int entriesMax) {
+        this.name = name;
+        this.entries = new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Bytes, byte[]> eldest) {
+                if (size() <= entriesMax) return false;
+                forgotten.accept(eldest.getKey());
+                return true;
+            }
+        };
+    }
+
+    /// @param listener is told keys that had to go
+    void onForgotten(Consumer<Bytes> listener) {
+        forgotten = listener;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = context instanceof StoreContext own ? own : null;
+        open = true;
+        context.register(root, (key, value) -> set(Bytes.wrap(key), value));
+    }
+
+    private synchronized byte[] set(Bytes key, byte[] value) {
+        return value == null ? entries.remove(key) : entries.put(key, value);
+    }
+
+    @Override
+    public void put(Bytes key, byte[] value) {
+        set(key, value);
+        if (context != null) context.advance(progress);
+    }
+
+    @Override
+    public byte[] putIfAbsent(Bytes key, byte[] value) {
+        byte[] before = get(key);
+        if (before == null) put(key, value);
+        return before;
+    }
+
+    @Override
+    public void putAll(List<KeyValue<Bytes, byte[]>> all) {
+        for (KeyValue<Bytes, byte[]> entry : all) put(entry.key, entry.value);
+    }
+
+    @Override
+    public byte[] delete(Bytes key) {
+        return set(key, null);
+    }
+
+    @Override
+    public synchronized byte[] get(Bytes key) {
+        return entries.get(key);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
+        throw new UnsupportedOperationException("Stores.lruMap() does not support range().");
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> all() {
+        throw new UnsupportedOperationException("Stores.lruMap() does not support all().");
+    }
+
+    @Override
+    public synchronized long approximateNumEntries() {
+        return entries.size();
+    }
+
+    @Override
+    public synchronized void close() {
+        entries.clear();
+        open = false;
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public Position getPosition() {
+        return progress.position();
+    }
+}

@@ -1,0 +1,35 @@
+package moldau.streams.engine.store;
+
+import java.util.Arrays;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.internals.SessionWindow;
+
+/// A session's key as changelogs and caches have it: `key, i64 end, i64 start`.
+final class SessionKey {
+    static final int SUFFIX_BYTES = 16;
+
+    private SessionKey() {}
+
+    static Bytes of(Windowed<Bytes> session) {
+        byte[] key = session.key().get();
+        byte[] bytes = Arrays.copyOf(key, key.length + SUFFIX_BYTES);
+        Longs.put(bytes, key.length, session.window().end());
+        Longs.put(bytes, key.length + 8, session.window().start());
+        return Bytes.wrap(bytes);
+    }
+
+    static long end(byte[] bytes) {
+        return Longs.at(bytes, bytes.length - 16);
+    }
+
+    static long start(byte[] bytes) {
+        return Longs.at(bytes, bytes.length - 8);
+    }
+
+    static Windowed<Bytes> read(byte[] bytes) {
+        int length = bytes.length - SUFFIX_BYTES;
+        return new Windowed<>(Bytes.wrap(Arrays.copyOf(bytes, length)),
+                new SessionWindow(Longs.at(bytes, length + 8), Longs.at(bytes, length)));
+    }
+}

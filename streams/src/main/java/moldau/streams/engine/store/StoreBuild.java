@@ -1,0 +1,78 @@
+package moldau.streams.engine.store;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.StoreBuilder;
+
+/// The builder of all stores of the library.
+public final class StoreBuild<T extends StateStore> implements StoreBuilder<T> {
+    private final String name;
+    private final Changelog changelog;
+    private final Function<StoreBuild<T>, T> build;
+    private Map<String, String> logConfig = Map.of();
+    private boolean caching;
+    private boolean logging = true;
+
+    /// @param build makes a new store with the layers that [#caching] and [#loggingEnabled] say
+    public StoreBuild(String name, Changelog changelog, Function<StoreBuild<T>, T> build) {
+        this.name = Objects.requireNonNull(name, "name cannot be null");
+        this.changelog = changelog;
+        this.build = build;
+    }
+
+    @Override
+    public StoreBuild<T> withCachingEnabled() {
+        caching = true;
+        return this;
+    }
+
+    @Override
+    public StoreBuild<T> withCachingDisabled() {
+        caching = false;
+        return this;
+    }
+
+    @Override
+    public StoreBuild<T> withLoggingEnabled(Map<String, String> config) {
+        logging = true;
+        logConfig = Map.copyOf(config);
+        return this;
+    }
+
+    @Override
+    public StoreBuild<T> withLoggingDisabled() {
+        logging = false;
+        logConfig = Map.of();
+        return this;
+    }
+
+    @Override
+    public T build() {
+        return build.apply(this);
+    }
+
+    @Override
+    public Map<String, String> logConfig() {
+        return logConfig;
+    }
+
+    @Override
+    public boolean loggingEnabled() {
+        return logging;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    public boolean caching() {
+        return caching;
+    }
+
+    Changelog changelog() {
+        return changelog;
+    }
+}

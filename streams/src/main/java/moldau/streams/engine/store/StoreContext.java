@@ -1,0 +1,37 @@
+package moldau.streams.engine.store;
+
+import moldau.client.common.header.Headers;
+import moldau.streams.processor.RecordContext;
+import moldau.streams.processor.StateStoreContext;
+
+/// What the library's stores ask of their task, beyond what any store may.
+public interface StoreContext extends StateStoreContext {
+    /// Writes a change to the store's changelog.
+    ///
+    /// @param value null deletes
+    void log(String store, byte[] key, byte[] value, long timestampMs, Headers headers);
+
+    /// The topic that restores a store: serdes are told this name. Stores without one have a name
+    /// that is made alike.
+    String changelog(String store);
+
+    /// The memory for held back changes that the tasks of a thread share.
+    Cache cache();
+
+    /// The record at work, for changes that are held back.
+    RecordContext origin();
+
+    /// Sets the record at work, while held back changes go on.
+    void origin(RecordContext origin);
+
+    /// The timestamp of the record at work.
+    long timestamp();
+
+    Headers headers();
+
+    /// Keeps up how far in the input topics a store is.
+    void advance(StorePosition progress);
+
+    /// Counts an entry that came too late for its window.
+    void expired(String store);
+}

@@ -1,0 +1,225 @@
+package moldau.streams.engine.store;
+
+import moldau.client.common.utils.Bytes;
+import moldau.streams.state.HeadersBytesStoreSupplier;
+import moldau.streams.state.KeyValueBytesStoreSupplier;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.SessionBytesStoreSupplier;
+import moldau.streams.state.SessionStore;
+import moldau.streams.state.VersionedBytesStoreSupplier;
+import moldau.streams.state.WindowBytesStoreSupplier;
+import moldau.streams.state.WindowStore;
+
+/// Makers of the innermost stores, with what is known of them before.
+public final class Supplied {
+    private Supplied() {}
+
+    /// Where a store keeps its content.
+    public enum Place {
+        MEMORY("in-memory"),
+        DISK("rocksdb");
+
+        private final String word;
+
+        Place(String word) {
+            this.word = word;
+        }
+    }
+
+    /// In which order a store on disk keeps its windows: by key, unless all that close at a time
+    /// are asked for. Then some operators need those of one key, too.
+    public enum Order {
+        BY_KEY, BY_TIME, BY_TIME_AND_KEY
+    }
+
+    /// Key-value stores.
+    public record KeyValues(String name, Place place, ValueLayout layout)
+            implements KeyValueBytesStoreSupplier {
+        /// This supplier, marked if its stores keep headers.
+        public KeyValueBytesStoreSupplier marked() {
+            return layout == ValueLayout.HEADERS ? new KeyValuesWithHeaders(this) : this;
+        }
+
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return place == Place.MEMORY
+                    ? new MemoryKeyValues(name) : DiskStores.keyValues(name, layout);
+        }
+
+        @Override
+        public String metricsScope() {
+            return place.word;
+        }
+    }
+
+    /// Key-value stores that forget what was not used for long.
+    public record Lately(String name, int entriesMax) implements KeyValueBytesStoreSupplier {
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return new RecentKeyValues(name, entriesMax);
+        }
+
+        @Override
+        public String metricsScope() {
+            return "in-memory-lru";
+        }
+    }
+
+    /// Key-value stores with history.
+    public record Versions(String name, long historyRetentionMs, long segmentIntervalMs)
+            implements VersionedBytesStoreSupplier {
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return DiskStores.versions(name, historyRetentionMs, segmentIntervalMs);
+        }
+
+        @Override
+        public String metricsScope() {
+            return Place.DISK.word;
+        }
+    }
+
+    /// Window stores.
+    public record Windows(String name, Place place, ValueLayout layout, long retentionPeriod,
+            long windowSize, boolean retainDuplicates, Order order)
+            implements WindowBytesStoreSupplier {
+        /// This supplier, marked if its stores keep headers.
+        public WindowBytesStoreSupplier marked() {
+            return layout == ValueLayout.HEADERS ? new WindowsWithHeaders(this) : this;
+        }
+
+        @Override
+        public WindowStore<Bytes, byte[]> get() {
+            return place == Place.MEMORY
+                    ? new MemoryWindows(name, retentionPeriod, windowSize, retainDuplicates)
+                    : DiskStores.windows(this);
+        }
+
+        @Override
+        public long segmentIntervalMs() {
+            return place == Place.MEMORY ? 1 : segmentMs(retentionPeriod);
+        }
+
+        @Override
+        public String metricsScope() {
+            return place == Place.MEMORY ? "in-memory-window" : "rocksdb-window";
+        }
+    }
+
+    /// Session stores.
+    public record Sessions(String name, Place place, ValueLayout layout, long retentionPeriod,
+            Order order) implements SessionBytesStoreSupplier {
+        /// This supplier, marked if its stores keep headers.
+        public SessionBytesStoreSupplier marked() {
+            return layout == ValueLayout.AGGREGATED ? new SessionsWithHeaders(this) : this;
+        }
+
+        @Override
+        public SessionStore<Bytes, byte[]> get() {
+            return place == Place.MEMORY
+                    ? new MemorySessions(name, retentionPeriod) : DiskStores.sessions(this);
+        }
+
+        @Override
+        public long segmentIntervalMs() {
+            return place == Place.MEMORY ? 1 : segmentMs(retentionPeriod);
+        }
+
+        @Override
+        public String metricsScope() {
+            return place == Place.MEMORY ? "in-memory-session" : "rocksdb-session";
+        }
+    }
+
+    /// Says that the stores of another supplier keep headers.
+    public record KeyValuesWithHeaders(KeyValues inner)
+            implements KeyValueBytesStoreSupplier, HeadersBytesStoreSupplier {
+        @Override
+        public String name() {
+            return inner.name;
+        }
+
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return inner.get();
+        }
+
+        @Override
+        public String metricsScope() {
+            return inner.metricsScope();
+        }
+    }
+
+    /// Says that the stores of another supplier keep headers.
+    public record WindowsWithHeaders(Windows inner)
+            implements WindowBytesStoreSupplier, HeadersBytesStoreSupplier {
+        @Override
+        public String name() {
+            return inner.name;
+        }
+
+        @Override
+        public WindowStore<Bytes, byte[]> get() {
+            return inner.get();
+        }
+
+        @Override
+        public long segmentIntervalMs() {
+            return inner.segmentIntervalMs();
+        }
+
+        @Override
+        public long windowSize() {
+            return inner.windowSize;
+        }
+
+        @Override
+        public boolean retainDuplicates() {
+            return inner.retainDuplicates;
+        }
+
+        @Override
+        public long retentionPeriod() {
+            return inner.retentionPeriod;
+        }
+
+        @Override
+        public String metricsScope() {
+            return inner.metricsScope();
+        }
+    }
+
+    /// Says that the stores of another supplier keep headers.
+    public record SessionsWithHeaders(Sessions inner)
+            implements SessionBytesStoreSupplier, HeadersBytesStoreSupplier {
+        @Override
+        public String name() {
+            return inner.name;
+        }
+
+        @Override
+        public SessionStore<Bytes, byte[]> get() {
+            return inner.get();
+        }
+
+        @Override
+        public long segmentIntervalMs() {
+            return inner.segmentIntervalMs();
+        }
+
+        @Override
+        public long retentionPeriod() {
+            return inner.retentionPeriod;
+        }
+
+        @Override
+        public String metricsScope() {
+            return inner.metricsScope();
+        }
+    }
+
+    /// Two segments or more cover the retention; none is shorter than a minute.
+    private static long segmentMs(long retentionMs) {
+        return Math.max(retentionMs / 2, 60_000);
+    }
+}

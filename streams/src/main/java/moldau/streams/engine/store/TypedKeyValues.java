@@ -1,0 +1,228 @@
+package moldau.streams.engine.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.processor.api.Record;
+import moldau.streams.query.KeyQuery;
+import moldau.streams.query.PositionBound;
+import moldau.streams.query.Query;
+import moldau.streams.query.QueryConfig;
+import moldau.streams.query.QueryResult;
+import moldau.streams.query.RangeQuery;
+import moldau.streams.query.ResultOrder;
+import moldau.streams.query.TimestampedKeyQuery;
+import moldau.streams.query.TimestampedKeyWithHeadersQuery;
+import moldau.streams.query.TimestampedRangeQuery;
+import moldau.streams.query.TimestampedRangeWithHeadersQuery;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.TimestampedKeyValueStore;
+import moldau.streams.state.TimestampedKeyValueStoreWithHeaders;
+import moldau.streams.state.ValueAndTimestamp;
+import moldau.streams.state.ValueTimestampHeaders;
+
+/// A key-value store of objects over one of bytes.
+///
+/// @param <E> what the store has for a key
+/// @param <V> the value in it
+class TypedKeyValues<K, E, V>
+        implements KeyValueStore<K, E>, Layer, ValueLayout.Laid, Releasing, HoldsBack<K, V> {
+    private final KeyValueStore<Bytes, byte[]> inner;
+    private final Keys<K> keys;
+    private final ElementFormat<E, V> format;
+    private StoreContext context;
+
+    TypedKeyValues(KeyValueStore<Bytes, byte[]> inner, Serde<K> keySerde, ElementFormat<E, V> format) {
+        this.inner = inner;
+        this.keys = new Keys<>(keySerde);
+        this.format = format;
+    }
+
+    static final class Timestamped<K, V> extends TypedKeyValues<K, ValueAndTimestamp<V>, V>
+            implements TimestampedKeyValueStore<K, V> {
+        Timestamped(KeyValueStore<Bytes, byte[]> inner, Serde<K> keySerde, Serde<V> valueSerde) {
+            super(inner, keySerde, new ElementFormat.Timestamped<>(valueSerde));
+        }
+    }
+
+    static final class WithHeaders<K, V> extends TypedKeyValues<K, ValueTimestampHeaders<V>, V>
+            implements TimestampedKeyValueStoreWithHeaders<K, V> {
+        WithHeaders(KeyValueStore<Bytes, byte[]> inner, Serde<K> keySerde, Serde<V> valueSerde) {
+            super(inner, keySerde, new ElementFormat.WithHeaders<>(valueSerde));
+        }
+    }
+
+    @Override
+    public KeyValueStore<Bytes, byte[]> inner() {
+        return inner;
+    }
+
+    Meaning<K, V> meaning() {
+        return new Meaning<>(keys, format, keys::read);
+    }
+
+    @Override
+    public ValueLayout layout() {
+        return format.layout();
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = (StoreContext) context;
+        keys.init(this.context, name());
+        format.init(this.context, name());
+        inner.init(context, root);
+    }
+
+    @Override
+    public boolean release() {
+        return inner instanceof Releasing releasing && releasing.release();
+    }
+
+    @Override
+    public void forget() {
+        if (inner instanceof Releasing releasing) releasing.forget();
+    }
+
+    @Override
+    public boolean listen(Flushed<K, V> listener, boolean withOldValues) {
+        return inner instanceof KeptKeyValues kept && kept.listen((key, stored, old, origin) ->
+                listener.flushed(keys.read(key), format.value(stored), format.value(old),
+                        stored == null ? origin.timestamp()
+                                : format.layout().timestamp(stored, origin.timestamp()),
+                        origin.headers()), withOldValues);
+    }
+
+    private byte[] stored(E element) {
+        return format.write(element, context.headers());
+    }
+
+    @Override
+    public void put(K key, E value) {
+        inner.put(keys.write(key), stored(value));
+    }
+
+    @Override
+    public E putIfAbsent(K key, E value) {
+        return format.read(inner.putIfAbsent(keys.write(key), stored(value)));
+    }
+
+    @Override
+    public void putAll(List<KeyValue<K, E>> entries) {
+        List<KeyValue<Bytes, byte[]>> all = new ArrayList<>(entries.size());
+        for (KeyValue<K, E> entry : entries) {
+            all.add(new KeyValue<>(keys.write(entry.key), stored(entry.value)));
+        }
+        inner.putAll(all);
+    }
+
+    @Override
+    public E delete(K key) {
+        return format.read(inner.delete(keys.write(key)));
+    }
+
+    @Override
+    public E get(K key) {
+        return format.read(inner.get(keys.write(key)));
+    }
+
+    private KeyValueIterator<K, E> typed(KeyValueIterator<Bytes, byte[]> entries) {
+        return new Mapped<>(entries, keys::read, format::read);
+    }
+
+    @Override
+    public KeyValueIterator<K, E> range(K from, K to) {
+        return typed(inner.range(keys.bound(from), keys.bound(to)));
+    }
+
+    @Override
+    public KeyValueIterator<K, E> reverseRange(K from, K to) {
+        return typed(inner.reverseRange(keys.bound(from), keys.bound(to)));
+    }
+
+    @Override
+    public KeyValueIterator<K, E> all() {
+        return typed(inner.all());
+    }
+
+    @Override
+    public KeyValueIterator<K, E> reverseAll() {
+        return typed(inner.reverseAll());
+    }
+
+    @Override
+    public <PS extends Serializer<P>, P> KeyValueIterator<K, E> prefixScan(
+            P prefix, PS prefixKeySerializer) {
+        Objects.requireNonNull(prefix, "prefix cannot be null");
+        Objects.requireNonNull(prefixKeySerializer, "prefixKeySerializer cannot be null");
+        return typed(inner.prefixScan(prefix, prefixKeySerializer));
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        return inner.approximateNumEntries();
+    }
+
+    @Override
+    public <R> QueryResult<R> query(
+            Query<R> query, PositionBound positionBound, QueryConfig config) {
+        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
+    }
+
+    /// The answer, or null if this is none of the queries it knows.
+    private Object answer(Query<?> query) {
+        @SuppressWarnings("unchecked")
+        Query<Object> asked = (Query<Object>) query;
+        return switch ((Object) asked) {
+            case KeyQuery<?, ?> one -> format.value(ask(one.getKey(), one.isSkipCache()));
+            case TimestampedKeyQuery<?, ?> one when layout() != ValueLayout.PLAIN ->
+                    timestamped(ask(one.key(), one.isSkipCache()));
+            case TimestampedKeyWithHeadersQuery<?, ?> one when layout() == ValueLayout.HEADERS ->
+                    record(one.key(), ask(one.key(), one.isSkipCache()));
+            case RangeQuery<?, ?> range -> new Mapped<>(range(range.getLowerBound(),
+                    range.getUpperBound(), range.resultOrder()), keys::read, format::value);
+            case TimestampedRangeQuery<?, ?> range when layout() != ValueLayout.PLAIN ->
+                    new Mapped<>(range(range.lowerBound(), range.upperBound(), range.resultOrder()),
+                            keys::read, this::timestamped);
+            case TimestampedRangeWithHeadersQuery<?, ?> range when layout() == ValueLayout.HEADERS ->
+                    new EntryRecords<>(
+                            range(range.lowerBound(), range.upperBound(), range.resultOrder()),
+                            entry -> record(keys.read(entry.key), entry.value));
+            default -> StoreQueries.UNKNOWN;
+        };
+    }
+
+    @SuppressWarnings("unchecked")
+    private byte[] ask(Object key, boolean skipCache) {
+        KeyValueStore<Bytes, byte[]> asked =
+                skipCache && inner instanceof KeptKeyValues kept ? kept.inner() : inner;
+        return asked.get(keys.write((K) key));
+    }
+
+    private ValueAndTimestamp<V> timestamped(byte[] stored) {
+        return stored == null ? null
+                : ValueAndTimestamp.make(format.value(stored), layout().timestamp(stored, -1));
+    }
+
+    private Record<Object, V> record(Object key, byte[] stored) {
+        return stored == null ? null : new Record<>(key, format.value(stored),
+                Math.max(0, layout().timestamp(stored, -1)), HeaderBytes.read(stored));
+    }
+
+    @SuppressWarnings("unchecked")
+    private KeyValueIterator<Bytes, byte[]> range(
+            Optional<?> lower, Optional<?> upper, ResultOrder order) {
+        Bytes from = keys.bound((K) lower.orElse(null));
+        Bytes to = keys.bound((K) upper.orElse(null));
+        return order == ResultOrder.DESCENDING
+                ? inner.reverseRange(from, to) : inner.range(from, to);
+    }
+}

@@ -1,0 +1,174 @@
+package moldau.streams.engine.store;
+
+import java.util.Objects;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.PositionBound;
+import moldau.streams.query.Query;
+import moldau.streams.query.QueryConfig;
+import moldau.streams.query.QueryResult;
+import moldau.streams.query.WindowRangeQuery;
+import moldau.streams.state.AggregationWithHeaders;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.SessionStore;
+import moldau.streams.state.SessionStoreWithHeaders;
+
+/// A session store of objects over one of bytes.
+///
+/// @param <E> what the store has for a session
+/// @param <V> the aggregate in it
+class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.Laid, Releasing,
+        HoldsBack<Windowed<K>, V> {
+    private final SessionStore<Bytes, byte[]> inner;
+    private final Keys<K> keys;
+    private final ElementFormat<E, V> format;
+    private StoreContext context;
+
+    TypedSessions(SessionStore<Bytes, byte[]> inner, Serde<K> keySerde, ElementFormat<E, V> format) {
+        this.inner = inner;
+        this.keys = new Keys<>(keySerde);
+        this.format = format;
+    }
+
+    static final class WithHeaders<K, V> extends TypedSessions<K, AggregationWithHeaders<V>, V>
+            implements SessionStoreWithHeaders<K, V> {
+        WithHeaders(SessionStore<Bytes, byte[]> inner, Serde<K> keySerde, Serde<V> valueSerde) {
+            super(inner, keySerde, new ElementFormat.Aggregated<>(valueSerde));
+        }
+    }
+
+    @Override
+    public SessionStore<Bytes, byte[]> inner() {
+        return inner;
+    }
+
+    Meaning<K, V> meaning() {
+        return new Meaning<>(keys, format, key -> keys.read(SessionKey.read(key.get())));
+    }
+
+    @Override
+    public ValueLayout layout() {
+        return format.layout();
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = (StoreContext) context;
+        keys.init(this.context, name());
+        format.init(this.context, name());
+        inner.init(context, root);
+    }
+
+    @Override
+    public boolean release() {
+        return inner instanceof Releasing releasing && releasing.release();
+    }
+
+    @Override
+    public void forget() {
+        if (inner instanceof Releasing releasing) releasing.forget();
+    }
+
+    @Override
+    public boolean listen(Flushed<Windowed<K>, V> listener, boolean withOldValues) {
+        return inner instanceof KeptSessions kept && kept.listen((key, stored, old, origin) ->
+                listener.flushed(keys.read(SessionKey.read(key.get())), format.value(stored),
+                        format.value(old), origin.timestamp(), origin.headers()), withOldValues);
+    }
+
+    private Windowed<Bytes> bytes(Windowed<K> session) {
+        Objects.requireNonNull(session, "sessionKey can't be null");
+        return new Windowed<>(keys.write(session.key()), session.window());
+    }
+
+    private KeyValueIterator<Windowed<K>, E> typed(
+            KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
+        return new Mapped<>(entries, keys::read, format::read);
+    }
+
+    @Override
+    public void put(Windowed<K> sessionKey, E aggregate) {
+        inner.put(bytes(sessionKey), format.write(aggregate, context.headers()));
+    }
+
+    @Override
+    public void remove(Windowed<K> sessionKey) {
+        inner.remove(bytes(sessionKey));
+    }
+
+    @Override
+    public E fetchSession(K key, long sessionStartTime, long sessionEndTime) {
+        return format.read(inner.fetchSession(keys.write(key), sessionStartTime, sessionEndTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> findSessions(
+            K key, long earliestSessionEndTime, long latestSessionStartTime) {
+        return typed(inner.findSessions(
+                keys.write(key), earliestSessionEndTime, latestSessionStartTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFindSessions(
+            K key, long earliestSessionEndTime, long latestSessionStartTime) {
+        return typed(inner.backwardFindSessions(
+                keys.write(key), earliestSessionEndTime, latestSessionStartTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> findSessions(
+            K keyFrom, K keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
+        return typed(inner.findSessions(keys.bound(keyFrom), keys.bound(keyTo),
+                earliestSessionEndTime, latestSessionStartTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFindSessions(
+            K keyFrom, K keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
+        return typed(inner.backwardFindSessions(keys.bound(keyFrom), keys.bound(keyTo),
+                earliestSessionEndTime, latestSessionStartTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> findSessions(
+            long earliestSessionEndTime, long latestSessionEndTime) {
+        return typed(inner.findSessions(earliestSessionEndTime, latestSessionEndTime));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> fetch(K key) {
+        return typed(inner.fetch(keys.write(key)));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFetch(K key) {
+        return typed(inner.backwardFetch(keys.write(key)));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> fetch(K keyFrom, K keyTo) {
+        return typed(inner.fetch(keys.bound(keyFrom), keys.bound(keyTo)));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFetch(K keyFrom, K keyTo) {
+        return typed(inner.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo)));
+    }
+
+    @Override
+    public <R> QueryResult<R> query(
+            Query<R> query, PositionBound positionBound, QueryConfig config) {
+        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object answer(Query<?> query) {
+        return (Object) query instanceof WindowRangeQuery<?, ?> range && range.getKey().isPresent()
+                ? new Mapped<>(inner.fetch(keys.write((K) range.getKey().get())),
+                        keys::read, format::value)
+                : StoreQueries.UNKNOWN;
+    }
+}

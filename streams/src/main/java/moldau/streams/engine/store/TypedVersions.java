@@ -1,0 +1,101 @@
+package moldau.streams.engine.store;
+
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.PositionBound;
+import moldau.streams.query.Query;
+import moldau.streams.query.QueryConfig;
+import moldau.streams.query.QueryResult;
+import moldau.streams.query.VersionedKeyQuery;
+import moldau.streams.state.VersionedBytesStore;
+import moldau.streams.state.VersionedKeyValueStore;
+import moldau.streams.state.VersionedRecord;
+
+/// A versioned store of objects over one of bytes. Its changes are never held back, as each is a
+/// version of its own.
+final class TypedVersions<K, V>
+        implements VersionedKeyValueStore<K, V>, Layer, ValueLayout.Laid {
+    private final VersionedBytesStore inner;
+    private final boolean logging;
+    private final Keys<K> keys;
+    private final ElementFormat.Timestamped<V> format;
+    private StoreContext context;
+
+    TypedVersions(
+            VersionedBytesStore inner, boolean logging, Serde<K> keySerde, Serde<V> valueSerde) {
+        this.inner = inner;
+        this.logging = logging;
+        this.keys = new Keys<>(keySerde);
+        this.format = new ElementFormat.Timestamped<>(valueSerde);
+    }
+
+    @Override
+    public VersionedBytesStore inner() {
+        return inner;
+    }
+
+    Meaning<K, V> meaning() {
+        return new Meaning<>(keys, format, keys::read);
+    }
+
+    /// The bytes below take values and timestamps apart.
+    @Override
+    public ValueLayout layout() {
+        return ValueLayout.PLAIN;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = (StoreContext) context;
+        keys.init(this.context, name());
+        format.init(this.context, name());
+        inner.init(context, root);
+    }
+
+    @Override
+    public long put(K key, V value, long timestamp) {
+        Bytes bytes = keys.write(key);
+        byte[] valueBytes = format.valueBytes(value, context.headers());
+        long validTo = inner.put(bytes, valueBytes, timestamp);
+        if (logging) context.log(name(), bytes.get(), valueBytes, timestamp, null);
+        return validTo;
+    }
+
+    @Override
+    public VersionedRecord<V> delete(K key, long timestamp) {
+        Bytes bytes = keys.write(key);
+        byte[] before = inner.delete(bytes, timestamp);
+        if (logging) context.log(name(), bytes.get(), null, timestamp, null);
+        return record(before);
+    }
+
+    @Override
+    public VersionedRecord<V> get(K key) {
+        return record(inner.get(keys.write(key)));
+    }
+
+    @Override
+    public VersionedRecord<V> get(K key, long asOfTimestamp) {
+        return record(inner.get(keys.write(key), asOfTimestamp));
+    }
+
+    private VersionedRecord<V> record(byte[] stored) {
+        return stored == null
+                ? null : new VersionedRecord<>(format.value(stored), Longs.at(stored, 0));
+    }
+
+    @Override
+    public <R> QueryResult<R> query(
+            Query<R> query, PositionBound positionBound, QueryConfig config) {
+        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object answer(Query<?> query) {
+        if (!((Object) query instanceof VersionedKeyQuery<?, ?> one)) return StoreQueries.UNKNOWN;
+        return one.asOfTimestamp().isPresent()
+                ? get((K) one.key(), one.asOfTimestamp().get().toEpochMilli()) : get((K) one.key());
+    }
+}

@@ -1,0 +1,209 @@
+package moldau.streams.engine.store;
+
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+import moldau.streams.processor.api.Record;
+import moldau.streams.query.PositionBound;
+import moldau.streams.query.Query;
+import moldau.streams.query.QueryConfig;
+import moldau.streams.query.QueryResult;
+import moldau.streams.query.TimestampedWindowKeyWithHeadersQuery;
+import moldau.streams.query.TimestampedWindowRangeWithHeadersQuery;
+import moldau.streams.query.WindowKeyQuery;
+import moldau.streams.query.WindowRangeQuery;
+import moldau.streams.state.KeyValueIterator;
+import moldau.streams.state.TimestampedWindowStore;
+import moldau.streams.state.TimestampedWindowStoreWithHeaders;
+import moldau.streams.state.ValueAndTimestamp;
+import moldau.streams.state.ValueTimestampHeaders;
+import moldau.streams.state.WindowStore;
+import moldau.streams.state.WindowStoreIterator;
+
+/// A window store of objects over one of bytes.
+///
+/// @param <E> what the store has for a window
+/// @param <V> the value in it
+class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Laid, Releasing,
+        HoldsBack<Windowed<K>, V> {
+    private final WindowStore<Bytes, byte[]> inner;
+    private final long windowSizeMs;
+    private final Keys<K> keys;
+    private final ElementFormat<E, V> format;
+    private StoreContext context;
+
+    TypedWindows(WindowStore<Bytes, byte[]> inner, long windowSizeMs, Serde<K> keySerde,
+            ElementFormat<E, V> format) {
+        this.inner = inner;
+        this.windowSizeMs = windowSizeMs;
+        this.keys = new Keys<>(keySerde);
+        this.format = format;
+    }
+
+    static final class Timestamped<K, V> extends TypedWindows<K, ValueAndTimestamp<V>, V>
+            implements TimestampedWindowStore<K, V> {
+        Timestamped(WindowStore<Bytes, byte[]> inner, long windowSizeMs, Serde<K> keySerde,
+                Serde<V> valueSerde) {
+            super(inner, windowSizeMs, keySerde, new ElementFormat.Timestamped<>(valueSerde));
+        }
+    }
+
+    static final class WithHeaders<K, V> extends TypedWindows<K, ValueTimestampHeaders<V>, V>
+            implements TimestampedWindowStoreWithHeaders<K, V> {
+        WithHeaders(WindowStore<Bytes, byte[]> inner, long windowSizeMs, Serde<K> keySerde,
+                Serde<V> valueSerde) {
+            super(inner, windowSizeMs, keySerde, new ElementFormat.WithHeaders<>(valueSerde));
+        }
+    }
+
+    @Override
+    public WindowStore<Bytes, byte[]> inner() {
+        return inner;
+    }
+
+    Meaning<K, V> meaning() {
+        return new Meaning<>(keys, format, this::window);
+    }
+
+    @Override
+    public ValueLayout layout() {
+        return format.layout();
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.context = (StoreContext) context;
+        keys.init(this.context, name());
+        format.init(this.context, name());
+        inner.init(context, root);
+    }
+
+    @Override
+    public boolean release() {
+        return inner instanceof Releasing releasing && releasing.release();
+    }
+
+    @Override
+    public void forget() {
+        if (inner instanceof Releasing releasing) releasing.forget();
+    }
+
+    @Override
+    public boolean listen(Flushed<Windowed<K>, V> listener, boolean withOldValues) {
+        return inner instanceof KeptWindows kept && kept.listen((key, stored, old, origin) ->
+                listener.flushed(window(key), format.value(stored), format.value(old),
+                        stored == null ? origin.timestamp()
+                                : format.layout().timestamp(stored, origin.timestamp()),
+                        origin.headers()), withOldValues);
+    }
+
+    private Windowed<K> window(Bytes windowKey) {
+        return WindowKey.windowed(keys.read(WindowKey.key(windowKey.get())),
+                WindowKey.start(windowKey.get()), windowSizeMs);
+    }
+
+    @Override
+    public void put(K key, E value, long windowStartTimestamp) {
+        inner.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
+    }
+
+    @Override
+    public E fetch(K key, long time) {
+        return format.read(inner.fetch(keys.write(key), time));
+    }
+
+    private WindowStoreIterator<E> typed(WindowStoreIterator<byte[]> entries) {
+        return new Starts<>(new Mapped<>(entries, start -> start, format::read));
+    }
+
+    private KeyValueIterator<Windowed<K>, E> typed(
+            KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
+        return new Mapped<>(entries, keys::read, format::read);
+    }
+
+    @Override
+    public WindowStoreIterator<E> fetch(K key, long timeFrom, long timeTo) {
+        return typed(inner.fetch(keys.write(key), timeFrom, timeTo));
+    }
+
+    @Override
+    public WindowStoreIterator<E> backwardFetch(K key, long timeFrom, long timeTo) {
+        return typed(inner.backwardFetch(keys.write(key), timeFrom, timeTo));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> fetch(
+            K keyFrom, K keyTo, long timeFrom, long timeTo) {
+        return typed(inner.fetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFetch(
+            K keyFrom, K keyTo, long timeFrom, long timeTo) {
+        return typed(
+                inner.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> fetchAll(long timeFrom, long timeTo) {
+        return typed(inner.fetchAll(timeFrom, timeTo));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardFetchAll(long timeFrom, long timeTo) {
+        return typed(inner.backwardFetchAll(timeFrom, timeTo));
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> all() {
+        return typed(inner.all());
+    }
+
+    @Override
+    public KeyValueIterator<Windowed<K>, E> backwardAll() {
+        return typed(inner.backwardAll());
+    }
+
+    @Override
+    public <R> QueryResult<R> query(
+            Query<R> query, PositionBound positionBound, QueryConfig config) {
+        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object answer(Query<?> query) {
+        return switch ((Object) query) {
+            case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() ->
+                    new Starts<>(new Mapped<>(inner.fetch(keys.write((K) one.getKey()),
+                            one.getTimeFrom().get(), one.getTimeTo().get()),
+                            start -> start, this::answered));
+            case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() ->
+                    new Mapped<>(inner.fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
+                            keys::read, this::answered);
+            case TimestampedWindowKeyWithHeadersQuery<?, ?> one when layout() == ValueLayout.HEADERS -> {
+                Bytes key = keys.write((K) one.key());
+                yield records(inner.fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
+            }
+            case TimestampedWindowRangeWithHeadersQuery<?, ?> range
+                    when layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
+                    records(inner.fetchAll(range.timeFrom().get(), range.timeTo().get()));
+            default -> StoreQueries.UNKNOWN;
+        };
+    }
+
+    /// Window queries answer with timestamps where the store has them; headers are for their own
+    /// queries.
+    private Object answered(byte[] stored) {
+        return layout() == ValueLayout.HEADERS ? ValueAndTimestamp.make(
+                format.value(stored), layout().timestamp(stored, -1)) : format.read(stored);
+    }
+
+    private EntryRecords<Windowed<K>, V, Windowed<Bytes>> records(
+            KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
+        return new EntryRecords<>(entries, entry -> new Record<>(keys.read(entry.key),
+                format.value(entry.value), Math.max(0, layout().timestamp(entry.value, -1)),
+                HeaderBytes.read(entry.value)));
+    }
+}

@@ -1,0 +1,39 @@
+package moldau.streams.engine.store;
+
+import java.util.NoSuchElementException;
+import java.util.function.Predicate;
+import moldau.streams.KeyValue;
+import moldau.streams.state.KeyValueIterator;
+
+/// Another iterator's entries as long as their keys are wanted; those that are not end it.
+final class Until<K, V> implements KeyValueIterator<K, V> {
+    private final KeyValueIterator<K, V> inner;
+    private final Predicate<K> wanted;
+
+    Until(KeyValueIterator<K, V> inner, Predicate<K> wanted) {
+        this.inner = inner;
+        this.wanted = wanted;
+    }
+
+    @Override
+    public boolean hasNext() {
+        return inner.hasNext() && wanted.test(inner.peekNextKey());
+    }
+
+    @Override
+    public KeyValue<K, V> next() {
+        if (!hasNext()) throw new NoSuchElementException();
+        return inner.next();
+    }
+
+    @Override
+    public K peekNextKey() {
+        if (!hasNext()) throw new NoSuchElementException();
+        return inner.peekNextKey();
+    }
+
+    @Override
+    public void close() {
+        inner.close();
+    }
+}

@@ -1,0 +1,75 @@
+package moldau.streams.engine.store;
+
+import java.util.Arrays;
+import moldau.client.common.header.Headers;
+import moldau.streams.processor.StateStore;
+import moldau.streams.state.HeadersBytesStore;
+import moldau.streams.state.TimestampedBytesStore;
+
+/// How a value lies in a store, beside what belongs to it. In changelogs there is only the value:
+/// timestamp and headers are the record's own.
+///
+/// ```
+/// PLAIN        value
+/// TIMESTAMPED  i64 timestamp, value
+/// HEADERS      varint size of headers, headers, i64 timestamp, value
+/// AGGREGATED   varint size of headers, headers, value
+/// ```
+public enum ValueLayout {
+    PLAIN,
+    TIMESTAMPED,
+    HEADERS,
+    /// Sessions: their end is their time.
+    AGGREGATED;
+
+    /// The value alone; null stays null.
+    byte[] value(byte[] stored) {
+        if (stored == null || this == PLAIN) return stored;
+        return Arrays.copyOfRange(stored, valueAt(stored), stored.length);
+    }
+
+    int valueAt(byte[] stored) {
+        return switch (this) {
+            case PLAIN -> 0;
+            case TIMESTAMPED -> 8;
+            case HEADERS -> HeaderBytes.end(stored) + 8;
+            case AGGREGATED -> HeaderBytes.end(stored);
+        };
+    }
+
+    /// @param otherwise for stores that keep none
+    long timestamp(byte[] stored, long otherwise) {
+        return switch (this) {
+            case PLAIN, AGGREGATED -> otherwise;
+            case TIMESTAMPED -> Longs.at(stored, 0);
+            case HEADERS -> Longs.at(stored, HeaderBytes.end(stored));
+        };
+    }
+
+    /// Makes a changelog's record what the store keeps; null stays null.
+    public byte[] stored(byte[] value, long timestamp, Headers headers) {
+        if (value == null || this == PLAIN) return value;
+        byte[] before = this == TIMESTAMPED ? HeaderBytes.NOTHING : HeaderBytes.of(headers);
+        int valueAt = before.length + (this == AGGREGATED ? 0 : 8);
+        byte[] stored = new byte[valueAt + value.length];
+        System.arraycopy(before, 0, stored, 0, before.length);
+        if (this != AGGREGATED) Longs.put(stored, before.length, timestamp);
+        System.arraycopy(value, 0, stored, valueAt, value.length);
+        return stored;
+    }
+
+    /// The layout of a store that is about to be restored, however many layers it has.
+    public static ValueLayout of(StateStore store) {
+        return switch (store) {
+            case Laid laid -> laid.layout();
+            case HeadersBytesStore _ -> HEADERS;
+            case TimestampedBytesStore _ -> TIMESTAMPED;
+            default -> PLAIN;
+        };
+    }
+
+    /// A store that knows its layout.
+    interface Laid {
+        ValueLayout layout();
+    }
+}

@@ -1,0 +1,62 @@
+package moldau.streams.engine.task;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// What is committed beside an offset, as base64 of
+///
+/// ```
+/// i8 version, i64 partition time (-1: unknown), [i32 count, {i32 length, key, i64 value}]
+/// ```
+///
+/// Version 1 has no map, and version 2 only if something is in it.
+///
+/// @param notes numbers that operators keep, by name
+record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
+    private static final byte VERSION = 2;
+    private static final CommittedText UNKNOWN = new CommittedText(-1, Map.of());
+
+    String write() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(VERSION);
+        bytes.writeBytes(ByteBuffer.allocate(8).putLong(partitionTimeMs).array());
+        if (!notes.isEmpty()) {
+            bytes.writeBytes(ByteBuffer.allocate(4).putInt(notes.size()).array());
+            for (Map.Entry<String, Long> note : new TreeMap<>(notes).entrySet()) {
+                byte[] key = note.getKey().getBytes(StandardCharsets.UTF_8);
+                bytes.writeBytes(ByteBuffer.allocate(4 + key.length + 8)
+                        .putInt(key.length).put(key).putLong(note.getValue()).array());
+            }
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    /// A text that is empty or of somebody else says nothing; that is no error.
+    static CommittedText read(String text) {
+        if (text == null || text.isEmpty()) return UNKNOWN;
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
+            byte version = bytes.get();
+            if (version < 1 || version > VERSION) return UNKNOWN;
+            long partitionTimeMs = bytes.getLong();
+            Map<String, Long> notes = new HashMap<>();
+            if (version > 1 && bytes.hasRemaining()) {
+                for (int left = bytes.getInt(); left > 0; left--) {
+                    byte[] key = new byte[bytes.getInt()];
+                    bytes.get(key);
+                    notes.put(new String(key, StandardCharsets.UTF_8), bytes.getLong());
+                }
+            }
+            return new CommittedText(partitionTimeMs, notes);
+        } catch (IllegalArgumentException | BufferUnderflowException
+                | NegativeArraySizeException _) {
+            return UNKNOWN;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package moldau.streams.engine.task;
+
+import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.processor.api.Record;
+
+/// The record at work in a task, and the time. One object, changed with each record and hop.
+final class CurrentRecord {
+    String topic;
+    int partition = -1;
+    long offset = -1;
+    long timestamp;
+    Headers headers = new RecordHeaders();
+    byte[] rawKey;
+    byte[] rawValue;
+    long wallClockMs;
+    long streamTimeMs = -1;
+    private RecordOrigin origin;
+
+    void begin(ConsumerRecord<byte[], byte[]> raw, Record<Object, Object> record) {
+        topic = raw.topic();
+        partition = raw.partition();
+        offset = raw.offset();
+        rawKey = raw.key();
+        rawValue = raw.value();
+        timestamp = record.timestamp();
+        headers = record.headers();
+        origin = null;
+    }
+
+    /// The same input record, as a node gave it on.
+    void forwarded(long timestamp, Headers headers) {
+        if (timestamp == this.timestamp && headers == this.headers) return;
+        this.timestamp = timestamp;
+        this.headers = headers;
+        origin = null;
+    }
+
+    void set(RecordOrigin other) {
+        topic = other.topic();
+        partition = other.partition();
+        offset = other.offset();
+        timestamp = other.timestamp();
+        headers = other.headers();
+        rawKey = other.sourceRawKey();
+        rawValue = other.sourceRawValue();
+        origin = other;
+    }
+
+    /// A value to keep. Made when first asked for.
+    RecordOrigin origin() {
+        if (origin == null) {
+            origin = new RecordOrigin(topic, partition, offset, timestamp, headers, rawKey, rawValue);
+        }
+        return origin;
+    }
+}

@@ -1,0 +1,38 @@
+package moldau.streams.engine.task;
+
+import moldau.client.common.config.ConfigException;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.Serde;
+import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.TakesDefaults;
+
+/// Finds serializers and deserializers for nodes: their own, or the application's.
+record NodeSerdes(StreamTask task, String node) {
+    @SuppressWarnings("unchecked")
+    Serializer<Object> serializer(Serializer<?> given, boolean isKey) {
+        Object found = told(given != null ? given : fallback(isKey).serializer());
+        return (Serializer<Object>) found;
+    }
+
+    @SuppressWarnings("unchecked")
+    Deserializer<Object> deserializer(Deserializer<?> given, boolean isKey) {
+        Object found = told(given != null ? given : fallback(isKey).deserializer());
+        return (Deserializer<Object>) found;
+    }
+
+    private Object told(Object made) {
+        if (made instanceof TakesDefaults wrapping) {
+            wrapping.defaults(task.stores.keySerde(), task.stores.valueSerde());
+        }
+        return made;
+    }
+
+    private Serde<?> fallback(boolean isKey) {
+        Serde<?> serde = isKey ? task.stores.keySerde() : task.stores.valueSerde();
+        if (serde != null) return serde;
+        String kind = isKey ? "key" : "value";
+        throw new ConfigException("Failed to initialize " + kind + " serdes for node " + node
+                + ". Please specify a " + kind + " serde for it, or set default." + kind
+                + ".serde.");
+    }
+}

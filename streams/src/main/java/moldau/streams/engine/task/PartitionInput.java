@@ -1,0 +1,153 @@
+package moldau.streams.engine.task;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import moldau.client.TopicPartition;
+import moldau.client.common.header.Headers;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.processor.TimestampExtractor;
+import moldau.streams.processor.api.Record;
+
+/// One input partition: records that wait, the first of them read, and the partition's time.
+final class PartitionInput {
+    final TopicPartition partition;
+    private final StreamTask task;
+    private final String source;
+    private final Deserializer<Object> keyDeserializer;
+    private final Deserializer<Object> valueDeserializer;
+    private final TimestampExtractor extractor;
+    private final boolean ownTimestamp;
+    private final TaskStep[] children;
+    private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
+
+    private ConsumerRecord<byte[], byte[]> head;
+    private Record<Object, Object> headRecord;
+    /// The largest timestamp taken from the partition; -1 if none was.
+    private long partitionTimeMs = -1;
+    /// The first offset that is not yet done, as far as the queue knows; -1 before any record.
+    private long next = -1;
+    /// Whether there is nothing at the broker that is not here.
+    boolean caughtUp;
+    /// Until when an empty queue is waited for; -1 if that has not begun.
+    long deadlineMs = -1;
+
+    PartitionInput(StreamTask task, TopicPartition partition, TopologyNode.Source node, List<TaskStep> children) {
+        this.task = task;
+        this.partition = partition;
+        this.source = node.name();
+        NodeSerdes serdes = new NodeSerdes(task, node.name());
+        keyDeserializer = serdes.deserializer(node.reading().keyDeserializer(), true);
+        valueDeserializer = serdes.deserializer(node.reading().valueDeserializer(), false);
+        extractor = node.reading().extractor() != null
+                ? node.reading().extractor() : task.stores.extractor();
+        ownTimestamp = Extractors.takeOwnTimestamp(extractor);
+        this.children = children.toArray(TaskStep[]::new);
+    }
+
+    void add(List<ConsumerRecord<byte[], byte[]>> records) {
+        waiting.addAll(records);
+        advance();
+    }
+
+    int size() {
+        return waiting.size() + (head == null ? 0 : 1);
+    }
+
+    boolean isEmpty() {
+        return head == null;
+    }
+
+    long headTimestamp() {
+        return headRecord.timestamp();
+    }
+
+    long partitionTimeMs() {
+        return partitionTimeMs;
+    }
+
+    void partitionTimeMs(long restored) {
+        partitionTimeMs = Math.max(partitionTimeMs, restored);
+    }
+
+    /// Where the consumer stands; gaps of the log count as done when the queue is empty.
+    void position(long position) {
+        if (head == null && position > next) next = position;
+    }
+
+    /// Where reading must begin if the task starts anew; -1 if nothing was read.
+    long next() {
+        return head == null ? next : head.offset();
+    }
+
+    /// Reads the next record that is not dropped.
+    private void advance() {
+        while (head == null) {
+            ConsumerRecord<byte[], byte[]> raw = waiting.poll();
+            if (raw == null) return;
+            next = raw.offset() + 1;
+            Record<Object, Object> record = read(raw);
+            if (record != null) {
+                head = raw;
+                headRecord = record;
+            }
+        }
+    }
+
+    private Record<Object, Object> read(ConsumerRecord<byte[], byte[]> raw) {
+        Headers headers = raw.headers();
+        Object key;
+        Object value;
+        try {
+            key = keyDeserializer.deserialize(raw.topic(), headers, raw.key());
+            value = valueDeserializer.deserialize(raw.topic(), headers, raw.value());
+        } catch (RuntimeException thrown) {
+            task.failures.reading(source, raw, thrown);
+            task.progressed();
+            return null;
+        }
+        long timestamp = raw.timestamp();
+        if (!ownTimestamp || timestamp < 0) {
+            timestamp = extract(Raw.read(raw, key, value));
+        }
+        if (timestamp < 0) {
+            task.meters.dropped();
+            task.progressed();
+            return null;
+        }
+        return new Record<>(key, value, timestamp, headers);
+    }
+
+    private long extract(ConsumerRecord<Object, Object> record) {
+        try {
+            return extractor.extract(record, partitionTimeMs);
+        } catch (StreamsException own) {
+            throw own;
+        } catch (RuntimeException thrown) {
+            throw new StreamsException("Fatal user code error in TimestampExtractor callback for"
+                    + " record " + record.topic() + "-" + record.partition() + " offset "
+                    + record.offset(), thrown);
+        }
+    }
+
+    /// Gives the first record to all nodes below the source.
+    void process(CurrentRecord now) {
+        ConsumerRecord<byte[], byte[]> raw = head;
+        Record<Object, Object> record = headRecord;
+        head = null;
+        headRecord = null;
+        partitionTimeMs = Math.max(partitionTimeMs, record.timestamp());
+        now.streamTimeMs = Math.max(now.streamTimeMs, record.timestamp());
+        now.begin(raw, record);
+        for (TaskStep child : children) child.process(record);
+        advance();
+    }
+
+    void clear() {
+        waiting.clear();
+        head = null;
+        headRecord = null;
+    }
+}

@@ -1,0 +1,85 @@
+package moldau.streams.engine.task;
+
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.errors.TaskCorruptedException;
+import moldau.streams.errors.TaskMigratedException;
+import moldau.streams.errors.TopologyException;
+import moldau.streams.processor.api.FixedKeyProcessor;
+import moldau.streams.processor.api.FixedKeyProcessorContext;
+import moldau.streams.processor.api.FixedKeyProcessorSupplier;
+import moldau.streams.processor.api.InternalFixedKeyRecordFactory;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.Record;
+
+/// A processor at work.
+final class ProcessorStep extends TaskStep {
+    private final Processor<Object, Object, Object, Object> processor;
+    private final WorkContext context;
+
+    ProcessorStep(WorkContext context, Processor<Object, Object, Object, Object> processor) {
+        super(context.name);
+        this.context = context;
+        this.processor = processor;
+    }
+
+    /// Makes the processor of a node: one whose keys are fixed goes into an ordinary one.
+    static Processor<Object, Object, Object, Object> made(TopologyNode.Worker node) {
+        @SuppressWarnings("unchecked")
+        Processor<Object, Object, Object, Object> processor = switch (node.supplier()) {
+            case ProcessorSupplier<?, ?, ?, ?> supplier ->
+                    (Processor<Object, Object, Object, Object>) supplier.get();
+            case FixedKeyProcessorSupplier<?, ?, ?> supplier -> new FixedKey(
+                    (FixedKeyProcessor<Object, Object, Object>) supplier.get());
+            default -> throw new TopologyException("The supplier of " + node.name()
+                    + " makes no processors: " + node.supplier().getClass().getName());
+        };
+        return processor;
+    }
+
+    void init() {
+        processor.init(context);
+    }
+
+    @Override
+    void process(Record<Object, Object> record) {
+        try {
+            processor.process(record);
+        } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
+            throw already;
+        } catch (ClassCastException wrongTypes) {
+            throw new Failed("A class did not fit in processor " + name + ". Do its input types"
+                    + " match what the serdes read? It was given a key of type "
+                    + Failures.type(record.key()) + " and a value of type "
+                    + Failures.type(record.value()) + ".", wrongTypes);
+        } catch (RuntimeException thrown) {
+            context.task.failures.processing(name, record, thrown);
+            context.task.now.forwarded(record.timestamp(), record.headers());
+        }
+    }
+
+    @Override
+    void close() {
+        processor.close();
+    }
+
+    private record FixedKey(FixedKeyProcessor<Object, Object, Object> processor)
+            implements Processor<Object, Object, Object, Object> {
+        @Override
+        @SuppressWarnings("unchecked")
+        public void init(ProcessorContext<Object, Object> context) {
+            processor.init((FixedKeyProcessorContext<Object, Object>) context);
+        }
+
+        @Override
+        public void process(Record<Object, Object> record) {
+            processor.process(InternalFixedKeyRecordFactory.create(record));
+        }
+
+        @Override
+        public void close() {
+            processor.close();
+        }
+    }
+}

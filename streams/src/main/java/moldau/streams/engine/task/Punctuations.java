@@ -1,0 +1,123 @@
+package moldau.streams.engine.task;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.PriorityQueue;
+import moldau.streams.errors.TaskCorruptedException;
+import moldau.streams.errors.TaskMigratedException;
+import moldau.streams.processor.Cancellable;
+import moldau.streams.processor.PunctuationType;
+import moldau.streams.processor.Punctuator;
+
+/// Calls that processors asked for, by both clocks.
+final class Punctuations {
+    private final StreamTask task;
+    private final PriorityQueue<Due> byStreamTime = new PriorityQueue<>();
+    private final PriorityQueue<Due> byWallClock = new PriorityQueue<>();
+
+    Punctuations(StreamTask task) {
+        this.task = task;
+    }
+
+    private static final class Due implements Comparable<Due>, Cancellable {
+        final String node;
+        final Punctuator callback;
+        final long intervalMs;
+        long atMs;
+        boolean cancelled;
+
+        Due(String node, Punctuator callback, long intervalMs, long atMs) {
+            this.node = node;
+            this.callback = callback;
+            this.intervalMs = intervalMs;
+            this.atMs = atMs;
+        }
+
+        /// Moves to the next time on the grid that is still to come.
+        void move(long nowMs) {
+            atMs += ((nowMs - atMs) / intervalMs + 1) * intervalMs;
+        }
+
+        @Override
+        public void cancel() {
+            cancelled = true;
+        }
+
+        @Override
+        public int compareTo(Due other) {
+            return Long.compare(atMs, other.atMs);
+        }
+    }
+
+    /// Stream time counts from 0, so that a call is due as soon as the time is known; the wall
+    /// clock counts from now.
+    Cancellable schedule(
+            String node, Duration interval, PunctuationType type, Punctuator callback) {
+        long intervalMs = interval(interval);
+        long firstMs = switch (type) {
+            case STREAM_TIME -> 0;
+            case WALL_CLOCK_TIME -> task.now.wallClockMs + intervalMs;
+        };
+        return add(new Due(node, callback, intervalMs, firstMs), type);
+    }
+
+    Cancellable schedule(String node, Instant start, Duration interval, PunctuationType type,
+            Punctuator callback) {
+        return add(new Due(node, callback, interval(interval), start.toEpochMilli()), type);
+    }
+
+    private static long interval(Duration interval) {
+        long intervalMs = interval.toMillis();
+        if (intervalMs < 1) {
+            throw new IllegalArgumentException(
+                    "The minimum supported scheduling interval is 1 millisecond.");
+        }
+        return intervalMs;
+    }
+
+    private Cancellable add(Due due, PunctuationType type) {
+        queue(type).add(due);
+        return due;
+    }
+
+    private PriorityQueue<Due> queue(PunctuationType type) {
+        return type == PunctuationType.STREAM_TIME ? byStreamTime : byWallClock;
+    }
+
+    /// Calls what is due, each at most once however much time has passed.
+    ///
+    /// @return whether anything was called
+    boolean call(PunctuationType type, long nowMs) {
+        PriorityQueue<Due> queue = queue(type);
+        boolean called = false;
+        while (!queue.isEmpty() && queue.peek().atMs <= nowMs) {
+            Due due = queue.remove();
+            if (due.cancelled) continue;
+            called = true;
+            task.now.set(RecordOrigin.at(nowMs));
+            try {
+                due.callback.punctuate(nowMs);
+            } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
+                throw already;
+            } catch (RuntimeException thrown) {
+                task.now.set(RecordOrigin.at(nowMs));
+                task.failures.processing(due.node, null, thrown);
+            }
+            if (!due.cancelled) {
+                due.move(nowMs);
+                queue.add(due);
+            }
+        }
+        return called;
+    }
+
+    void clear() {
+        byStreamTime.clear();
+        byWallClock.clear();
+    }
+
+    /// When the next call by the wall clock is due; the largest number if none is.
+    long nextWallClockMs() {
+        return byWallClock.isEmpty() ? Long.MAX_VALUE : byWallClock.peek().atMs;
+    }
+}

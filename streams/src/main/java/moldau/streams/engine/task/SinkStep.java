@@ -1,0 +1,92 @@
+package moldau.streams.engine.task;
+
+import java.util.Optional;
+import java.util.Set;
+import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.serialization.Serializer;
+import moldau.client.producer.ProducerRecord;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import moldau.streams.processor.StreamPartitioner;
+import moldau.streams.processor.TopicNameExtractor;
+import moldau.streams.processor.api.Record;
+
+/// A sink at work: makes records bytes and chooses their topic and partitions.
+final class SinkStep extends TaskStep {
+    private final StreamTask task;
+    private final TopicNameExtractor<Object, Object> topics;
+    private final String fixedTopic;
+    private final Serializer<Object> keySerializer;
+    private final Serializer<Object> valueSerializer;
+    private final StreamPartitioner<Object, Object> partitioner;
+
+    /// @param fixedTopic by its name in the cluster; null if it is chosen for each record
+    @SuppressWarnings("unchecked")
+    SinkStep(StreamTask task, TopologyNode.Sink node, String fixedTopic) {
+        super(node.name());
+        this.task = task;
+        this.topics = (TopicNameExtractor<Object, Object>) node.topics();
+        this.fixedTopic = fixedTopic;
+        NodeSerdes serdes = new NodeSerdes(task, node.name());
+        this.keySerializer = serdes.serializer(node.writing().keySerializer(), true);
+        this.valueSerializer = serdes.serializer(node.writing().valueSerializer(), false);
+        this.partitioner = (StreamPartitioner<Object, Object>) node.writing().partitioner();
+    }
+
+    @Override
+    void process(Record<Object, Object> record) {
+        CurrentRecord now = task.now;
+        String topic = fixedTopic != null
+                ? fixedTopic : topics.extract(record.key(), record.value(), now.origin());
+        byte[] key;
+        byte[] value;
+        try {
+            key = keySerializer.serialize(topic, record.headers(), record.key());
+        } catch (RuntimeException thrown) {
+            refused(topic, record, thrown, SerializationExceptionOrigin.KEY);
+            return;
+        }
+        try {
+            value = valueSerializer.serialize(topic, record.headers(), record.value());
+        } catch (RuntimeException thrown) {
+            refused(topic, record, thrown, SerializationExceptionOrigin.VALUE);
+            return;
+        }
+        // Others may change the headers before the record is sent.
+        Headers headers = record.headers().toArray().length == 0
+                ? null : new RecordHeaders(record.headers());
+        if (partitioner != null) {
+            Optional<Set<Integer>> chosen = partitioner.partitions(topic, record.key(),
+                    record.value(), record.headers(), task.output.partitions(topic));
+            if (chosen.isPresent()) {
+                if (chosen.get().isEmpty()) task.meters.dropped();
+                for (int partition : chosen.get()) {
+                    task.output.send(topic, partition, key, value, record.timestamp(), headers);
+                }
+                return;
+            }
+        }
+        task.output.send(topic, -1, key, value, record.timestamp(), headers);
+    }
+
+    private void refused(String topic, Record<Object, Object> record, RuntimeException thrown,
+            SerializationExceptionOrigin origin) {
+        if (thrown instanceof ClassCastException) {
+            boolean isKey = origin == SerializationExceptionOrigin.KEY;
+            throw new Failed("The " + (isKey ? keySerializer : valueSerializer).getClass().getName()
+                    + " of sink " + name + " cannot write the " + (isKey ? "key" : "value")
+                    + " of type " + Failures.type(isKey ? record.key() : record.value())
+                    + " to topic " + topic + ". Change the default serdes in the settings, or give"
+                    + " the sink serializers that fit.", thrown);
+        }
+        task.failures.writing(name, new ProducerRecord<>(topic, null, record.timestamp(),
+                record.key(), record.value(), record.headers()), thrown, origin);
+    }
+
+    @Override
+    void close() {
+        keySerializer.close();
+        valueSerializer.close();
+    }
+}

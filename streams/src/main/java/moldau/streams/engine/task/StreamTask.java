@@ -1,0 +1,337 @@
+package moldau.streams.engine.task;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.StreamsConfig;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.processor.PunctuationType;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.TaskId;
+
+/// A sub-topology at work on one partition number. Records go in ([#add]), are processed one at a
+/// time by their timestamps, and leave through an [TaskOutput].
+///
+/// A task does nothing by itself: whoever runs it opens its stores, restores them, activates it,
+/// and then calls [#process] and [#punctuate] with the time. All from one thread. A task that is
+/// never activated is a copy on standby.
+public final class StreamTask {
+    private final TaskId id;
+    private final SubTopology sub;
+    private final Surroundings around;
+    private final Set<TopicPartition> inputs;
+    private final long idleMsMax;
+    final TaskOutput output;
+    final CurrentRecord now = new CurrentRecord();
+    final Meters meters;
+    final Map<String, Long> notes = new HashMap<>();
+    final Punctuations punctuations = new Punctuations(this);
+    final TaskStores stores;
+    final Failures failures;
+    private final Map<TopicPartition, PartitionInput> byPartition = new HashMap<>();
+    private PartitionInput[] inlets = {};
+    /// Those with records, by the time of the first one.
+    private final PriorityQueue<PartitionInput> ready =
+            new PriorityQueue<>(Comparator.comparingLong(PartitionInput::headTimestamp));
+    private Assembly assembly;
+    private List<TaskStep> steps = List.of();
+    private Map<TopicPartition, OffsetAndMetadata> resumed = Map.of();
+    private boolean commitWanted;
+    private boolean progressed;
+
+    /// How far a store has its changelog.
+    ///
+    /// @param isSource the changelog is an input of this task, too
+    /// @param lastOffset the last one applied; -1 if unknown: then all of it must be read
+    public record ChangelogState(
+            String store, TopicPartition changelog, boolean isSource, long lastOffset) {}
+
+    /// @param inputs the partitions it reads
+    public StreamTask(TaskId id, SubTopology sub, Set<TopicPartition> inputs, Surroundings around) {
+        this.id = id;
+        this.sub = sub;
+        this.inputs = new LinkedHashSet<>(inputs);
+        this.around = around;
+        this.output = around.output();
+        // Global stores are filled from topics that have nothing to do with each other.
+        this.idleMsMax = sub.id() == TopologyPlan.GLOBALS ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
+                : around.config().settings().get(StreamsSettings.MAX_TASK_IDLE_MS);
+        this.meters = new Meters(id);
+        this.stores = new TaskStores(this, sub, around);
+        this.failures = new Failures(this, around.config());
+    }
+
+    public TaskId id() {
+        return id;
+    }
+
+    public Set<TopicPartition> inputs() {
+        return Collections.unmodifiableSet(inputs);
+    }
+
+    public Meters meters() {
+        return meters;
+    }
+
+    /// Opens the stores. They may be read then, and restored.
+    public void open() {
+        stores.open();
+    }
+
+    public List<ChangelogState> changelogs() {
+        return stores.changelogs();
+    }
+
+    /// Puts records of a changelog back, in order.
+    public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
+        stores.restore(store, records);
+    }
+
+    /// The stores by name, for queries.
+    public Map<String, StateStore> stateStores() {
+        return stores.all();
+    }
+
+    /// Gives back what was committed beside the offsets.
+    public void resume(Map<TopicPartition, OffsetAndMetadata> committed) {
+        for (OffsetAndMetadata each : committed.values()) {
+            CommittedText text = CommittedText.read(each.metadata());
+            now.streamTimeMs = Math.max(now.streamTimeMs, text.partitionTimeMs());
+            text.notes().forEach((key, value) -> notes.merge(key, value, Math::max));
+        }
+        Filling.forget(notes);
+        resumed = Map.copyOf(committed);
+    }
+
+    /// What to commit before the task runs, for others to see: offsets as they are, and how far its stores are.
+    ///
+    /// @param filling null if they are complete
+    public Map<TopicPartition, OffsetAndMetadata> told(Filling filling, long wallMs) {
+        Map<TopicPartition, OffsetAndMetadata> told = new HashMap<>();
+        resumed.forEach((input, at) -> told.put(input, new OffsetAndMetadata(at.offset(), filling == null
+                ? Filling.without(at.metadata()) : filling.noted(at.metadata(), wallMs))));
+        return told;
+    }
+
+    /// Makes the processors, with stores that are complete.
+    public void activate(long wallClockMs) {
+        now.wallClockMs = wallClockMs;
+        now.set(RecordOrigin.at(Math.max(0, now.streamTimeMs)));
+        assembly = new Assembly(this, sub);
+        steps = assembly.steps();
+        for (TopicPartition partition : inputs) {
+            open(partition, sub.sources().get(partition.topic()));
+        }
+        for (TaskStep step : steps) {
+            if (step instanceof ProcessorStep work) work.init();
+        }
+    }
+
+    private void open(TopicPartition partition, TopologyNode.Source source) {
+        PartitionInput inlet = new PartitionInput(this, partition, source, assembly.below(source.name()));
+        OffsetAndMetadata committed = resumed.get(partition);
+        if (committed != null) {
+            inlet.partitionTimeMs(CommittedText.read(committed.metadata()).partitionTimeMs());
+        }
+        byPartition.put(partition, inlet);
+        inlets = byPartition.values().toArray(PartitionInput[]::new);
+    }
+
+    /// Reads one more partition from now on: of a topic that was made after the task, and that the
+    /// source's pattern matches.
+    public void addInput(TopicPartition partition, TopologyNode.Source source) {
+        if (inputs.add(partition)) open(partition, source);
+    }
+
+    /// Queues records of a partition, in the order of their offsets.
+    public void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        PartitionInput inlet = byPartition.get(partition);
+        boolean wasEmpty = inlet.isEmpty();
+        inlet.add(records);
+        inlet.deadlineMs = -1;
+        if (wasEmpty && !inlet.isEmpty()) ready.add(inlet);
+    }
+
+    /// How many records of a partition wait.
+    public int buffered(TopicPartition partition) {
+        return byPartition.get(partition).size();
+    }
+
+    /// Tells whether the broker has records of a partition that are not here yet.
+    public void caughtUp(TopicPartition partition, boolean caughtUp) {
+        byPartition.get(partition).caughtUp = caughtUp;
+    }
+
+    /// Tells the next offset the consumer will read.
+    public void position(TopicPartition partition, long next) {
+        byPartition.get(partition).position(next);
+    }
+
+    /// Processes the record with the smallest timestamp, unless an empty partition may yet have a
+    /// smaller one.
+    ///
+    /// @return false if there was nothing to do
+    public boolean process(long wallClockMs) {
+        now.wallClockMs = wallClockMs;
+        if (ready.isEmpty() || ready.size() < inlets.length && mustWait(wallClockMs)) return false;
+        progressed = true;
+        meters.processed();
+        PartitionInput first = ready.poll();
+        first.process(now);
+        if (!first.isEmpty()) ready.add(first);
+        return true;
+    }
+
+    /// Whether to wait for partitions without records: as long as the broker is known to have some,
+    /// and then `max.task.idle.ms` for producers.
+    private boolean mustWait(long nowMs) {
+        if (idleMsMax == StreamsConfig.MAX_TASK_IDLE_MS_DISABLED) return false;
+        boolean wait = false;
+        for (PartitionInput inlet : inlets) {
+            if (!inlet.isEmpty()) continue;
+            if (!inlet.caughtUp) {
+                inlet.deadlineMs = -1;
+                wait = true;
+            } else {
+                if (inlet.deadlineMs < 0) inlet.deadlineMs = nowMs + idleMsMax;
+                wait |= nowMs < inlet.deadlineMs;
+            }
+        }
+        return wait;
+    }
+
+    /// Calls punctuators that are due.
+    ///
+    /// @return whether any was called
+    public boolean punctuate(long wallClockMs) {
+        boolean byStreamTime = punctuateStreamTime(wallClockMs);
+        return punctuateWallClock(wallClockMs) | byStreamTime;
+    }
+
+    public boolean punctuateStreamTime(long wallClockMs) {
+        now.wallClockMs = wallClockMs;
+        boolean called = now.streamTimeMs >= 0
+                && punctuations.call(PunctuationType.STREAM_TIME, now.streamTimeMs);
+        progressed |= called;
+        return called;
+    }
+
+    public boolean punctuateWallClock(long wallClockMs) {
+        now.wallClockMs = wallClockMs;
+        boolean called = punctuations.call(PunctuationType.WALL_CLOCK_TIME, wallClockMs);
+        progressed |= called;
+        return called;
+    }
+
+    /// When a punctuator of the wall clock is due next; the largest number if none is.
+    public long nextPunctuationMs() {
+        return punctuations.nextWallClockMs();
+    }
+
+    void wantCommit() {
+        commitWanted = true;
+    }
+
+    void progressed() {
+        progressed = true;
+    }
+
+    /// Whether a processor asked for a commit.
+    public boolean commitWanted() {
+        return commitWanted;
+    }
+
+    /// Whether anything happened since the last commit.
+    public boolean hasProgressed() {
+        return progressed;
+    }
+
+    /// Lets changes go on that stores hold back, so that all results of the records so far are with
+    /// the output.
+    public void prepareCommit() {
+        stores.release();
+    }
+
+    /// Where each partition's reading would begin anew; empty if nothing happened since
+    /// [#committed].
+    public Map<TopicPartition, OffsetAndMetadata> committable() {
+        if (!progressed) return Map.of();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (PartitionInput inlet : inlets) {
+            if (inlet.next() < 0) continue;
+            String text = new CommittedText(inlet.partitionTimeMs(), notes).write();
+            offsets.put(inlet.partition, new OffsetAndMetadata(inlet.next(), text));
+        }
+        return offsets;
+    }
+
+    /// The offsets were committed.
+    public void committed() {
+        progressed = false;
+        commitWanted = false;
+    }
+
+    /// Tells the last offset written to each changelog.
+    public void logged(Map<TopicPartition, Long> offsets) {
+        stores.logged(offsets);
+    }
+
+    /// Makes the stores durable, as far as their changelogs are known to be written.
+    public void checkpoint() {
+        stores.commit();
+    }
+
+    /// Closes the processors and leaves the stores open, which may go on as copies on standby. What
+    /// they held back must have gone on. The task may be activated anew.
+    public void deactivate() {
+        for (TaskStep step : steps) step.close();
+        steps = List.of();
+        byPartition.clear();
+        inlets = new PartitionInput[0];
+        ready.clear();
+        notes.clear();
+        punctuations.clear();
+        now.streamTimeMs = -1;
+        progressed = false;
+        commitWanted = false;
+    }
+
+    /// As [#deactivate], for stores that others change from now on: what a cache remembers of them would be old when
+    /// the task runs here again.
+    public void rest() {
+        deactivate();
+        stores.forget();
+    }
+
+    /// Closes processors and stores.
+    ///
+    /// @param clean false if work was lost: then nothing more is written, and what is on disk is
+    ///     not trusted under exactly-once
+    public void close(boolean clean) {
+        deactivate();
+        if (clean) stores.commit();
+        stores.close(clean);
+    }
+
+    /// Closes processors and stores, and deletes what these have on disk, so that they are restored
+    /// from their changelogs.
+    public void closeAndWipe() {
+        close(false);
+        stores.wipe();
+    }
+
+    StateStore globalStore(String name) {
+        return around.globalStores().get(name);
+    }
+}

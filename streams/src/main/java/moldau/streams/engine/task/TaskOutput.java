@@ -1,0 +1,20 @@
+package moldau.streams.engine.task;
+
+import moldau.client.common.header.Headers;
+
+/// Where a task's records go: results and changes of stores.
+public interface TaskOutput {
+    /// Sends a record, some time.
+    ///
+    /// @param partition -1: chosen by the key's bytes, as a producer does
+    /// @param key null if there is none
+    /// @param value null if there is none
+    /// @param headers null if there are none; not changed any more
+    void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
+            Headers headers);
+
+    /// How many partitions a topic has.
+    ///
+    /// @throws moldau.streams.errors.StreamsException if there is no such topic
+    int partitions(String topic);
+}

@@ -1,0 +1,18 @@
+package moldau.streams.engine.task;
+
+import moldau.streams.processor.api.Record;
+
+/// A node at work.
+abstract sealed class TaskStep permits ProcessorStep, SinkStep {
+    static final TaskStep[] NONE = {};
+
+    final String name;
+
+    TaskStep(String name) {
+        this.name = name;
+    }
+
+    abstract void process(Record<Object, Object> record);
+
+    abstract void close();
+}

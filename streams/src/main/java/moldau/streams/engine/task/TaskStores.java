@@ -1,0 +1,318 @@
+package moldau.streams.engine.task;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import moldau.client.TopicPartition;
+import moldau.client.common.header.Headers;
+import moldau.client.common.serialization.Serde;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.KeyValue;
+import moldau.streams.StreamsConfig;
+import moldau.streams.StreamsMetrics;
+import moldau.streams.engine.store.Abandoning;
+import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.Releasing;
+import moldau.streams.engine.store.RestoresRecords;
+import moldau.streams.engine.store.StoreContext;
+import moldau.streams.engine.store.StorePosition;
+import moldau.streams.engine.store.ValueLayout;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.processor.BatchingStateRestoreCallback;
+import moldau.streams.processor.CommitCallback;
+import moldau.streams.processor.RecordContext;
+import moldau.streams.processor.StateRestoreCallback;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.TaskId;
+import moldau.streams.processor.TimestampExtractor;
+import moldau.streams.processor.api.RecordMetadata;
+import moldau.streams.state.StoreBuilder;
+
+/// The stores of a task, and what they may ask of it.
+final class TaskStores implements StoreContext {
+    private final StreamTask task;
+    private final SubTopology sub;
+    private final Surroundings around;
+    private final Serde<?> keySerde;
+    private final Serde<?> valueSerde;
+    private final File directory;
+    private final Map<String, StateStore> stores = new LinkedHashMap<>();
+    private final Map<String, Restoring> restoring = new HashMap<>();
+    private final Map<TopicPartition, Long> logged = new HashMap<>();
+
+    private record Restoring(ValueLayout layout, StateRestoreCallback restore, CommitCallback commit) {}
+
+    TaskStores(StreamTask task, SubTopology sub, Surroundings around) {
+        this.task = task;
+        this.sub = sub;
+        this.around = around;
+        this.keySerde = around.config().defaultKeySerde();
+        this.valueSerde = around.config().defaultValueSerde();
+        this.directory = new File(
+                around.directory(), sub.id() == TopologyPlan.GLOBALS ? "global" : task.id().toString());
+    }
+
+    void open() {
+        for (StoreBuilder<?> builder : sub.stores().values()) {
+            StateStore store = builder.build();
+            stores.put(store.name(), store);
+            store.init(this, store);
+        }
+    }
+
+    StateStore get(String name) {
+        return stores.get(name);
+    }
+
+    Map<String, StateStore> all() {
+        return Collections.unmodifiableMap(stores);
+    }
+
+    /// Lets changes go on that stores hold back. What one gives on may be held back by another.
+    void release() {
+        boolean released;
+        do {
+            released = false;
+            for (StateStore store : stores.values()) {
+                if (store instanceof Releasing holding) released |= holding.release();
+            }
+        } while (released);
+    }
+
+    /// Drops what caches have.
+    void forget() {
+        for (StateStore store : stores.values()) {
+            if (store instanceof Releasing holding) holding.forget();
+        }
+    }
+
+    @Override
+    public void register(StateStore store, StateRestoreCallback stateRestoreCallback) {
+        register(store, stateRestoreCallback, null);
+    }
+
+    @Override
+    public void register(StateStore store, StateRestoreCallback stateRestoreCallback,
+            CommitCallback commitCallback) {
+        Restoring before = restoring.put(store.name(),
+                new Restoring(ValueLayout.of(store), stateRestoreCallback, commitCallback));
+        if (before != null) {
+            throw new IllegalArgumentException(
+                    "Store " + store.name() + " has already been registered.");
+        }
+    }
+
+    /// Puts records of a changelog back.
+    void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
+        Restoring store = restoring.get(name);
+        if (store.restore instanceof RestoresRecords whole) {
+            for (ConsumerRecord<byte[], byte[]> raw : records) {
+                whole.restore(raw.key(), raw.value(), raw.timestamp(), raw.headers());
+            }
+        } else if (store.restore instanceof BatchingStateRestoreCallback batching) {
+            List<KeyValue<byte[], byte[]>> all = new ArrayList<>(records.size());
+            for (ConsumerRecord<byte[], byte[]> raw : records) {
+                all.add(new KeyValue<>(raw.key(), stored(store, raw)));
+            }
+            batching.restoreAll(all);
+        } else {
+            for (ConsumerRecord<byte[], byte[]> raw : records) {
+                store.restore.restore(raw.key(), stored(store, raw));
+            }
+        }
+        if (!records.isEmpty()) {
+            ConsumerRecord<byte[], byte[]> last = records.getLast();
+            logged.put(new TopicPartition(last.topic(), last.partition()), last.offset());
+        }
+    }
+
+    private static byte[] stored(Restoring store, ConsumerRecord<byte[], byte[]> raw) {
+        Headers headers = store.layout == ValueLayout.HEADERS ? raw.headers() : null;
+        return store.layout.stored(raw.value(), raw.timestamp(), headers);
+    }
+
+    /// The changelogs of this task's partition, and how far each store has them.
+    List<StreamTask.ChangelogState> changelogs() {
+        List<StreamTask.ChangelogState> all = new ArrayList<>();
+        sub.changelogs().forEach((name, changelog) -> {
+            TopicPartition partition = new TopicPartition(changelog.name(), task.id().partition());
+            Long offset = logged.get(partition);
+            StateStore store = stores.get(name);
+            if (offset == null && store.managesOffsets()) offset = store.committedOffset(partition);
+            all.add(new StreamTask.ChangelogState(
+                    name, partition, changelog.isSource(), offset == null ? -1 : offset));
+        });
+        return all;
+    }
+
+    void logged(Map<TopicPartition, Long> offsets) {
+        logged.putAll(offsets);
+    }
+
+    /// Makes stores durable up to the changelog offsets known.
+    void commit() {
+        for (StateStore store : stores.values()) {
+            if (!store.isOpen()) continue;
+            SubTopology.ChangelogTopic changelog = sub.changelogs().get(store.name());
+            Map<TopicPartition, Long> offsets = Map.of();
+            if (changelog != null) {
+                TopicPartition partition =
+                        new TopicPartition(changelog.name(), task.id().partition());
+                Long offset = logged.get(partition);
+                if (offset != null) offsets = Map.of(partition, offset);
+            }
+            Restoring registered = restoring.get(store.name());
+            if (registered != null && registered.commit != null) {
+                try {
+                    registered.commit.onCommit();
+                } catch (IOException failed) {
+                    throw new ProcessorStateException(
+                            "Store " + store.name() + " could not get ready for a commit.", failed);
+                }
+            }
+            store.commit(offsets);
+        }
+    }
+
+    /// @param clean whether all that the stores have is committed
+    void close(boolean clean) {
+        RuntimeException first = null;
+        for (StateStore store : stores.values()) {
+            try {
+                if (clean) store.close();
+                else Abandoning.abandon(store);
+            } catch (RuntimeException failed) {
+                if (first == null) first = failed;
+            }
+        }
+        if (first != null) throw first;
+    }
+
+    /// Deletes what the stores have on disk.
+    void wipe() {
+        delete(directory);
+    }
+
+    private static void delete(File file) {
+        File[] inside = file.listFiles();
+        if (inside != null) {
+            for (File each : inside) delete(each);
+        }
+        if (!file.delete() && file.exists()) {
+            throw new ProcessorStateException(file + " could not be deleted.");
+        }
+    }
+
+    @Override
+    public void log(
+            String store, byte[] key, byte[] value, long timestampMs, Headers headers) {
+        SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
+        if (changelog == null || changelog.isSource()) return;
+        around.output().send(
+                changelog.name(), task.id().partition(), key, value, timestampMs, headers);
+    }
+
+    @Override
+    public String changelog(String store) {
+        SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
+        return changelog != null
+                ? changelog.name() : applicationId() + "-" + store + "-changelog";
+    }
+
+    @Override
+    public Cache cache() {
+        return around.cache();
+    }
+
+    @Override
+    public RecordContext origin() {
+        return task.now.origin();
+    }
+
+    @Override
+    public void origin(RecordContext origin) {
+        task.now.set((RecordOrigin) origin);
+    }
+
+    @Override
+    public long timestamp() {
+        return task.now.timestamp;
+    }
+
+    @Override
+    public Headers headers() {
+        return task.now.headers;
+    }
+
+    @Override
+    public void advance(StorePosition progress) {
+        progress.note(task.now.topic, task.now.partition, task.now.offset);
+    }
+
+    @Override
+    public void expired(String store) {
+        task.meters.dropped();
+    }
+
+    @Override
+    public String applicationId() {
+        return around.config().getString(StreamsConfig.APPLICATION_ID_CONFIG);
+    }
+
+    @Override
+    public TaskId taskId() {
+        return task.id();
+    }
+
+    @Override
+    public Optional<RecordMetadata> recordMetadata() {
+        return task.now.topic == null ? Optional.empty() : Optional.of(task.now.origin());
+    }
+
+    @Override
+    public Serde<?> keySerde() {
+        return keySerde;
+    }
+
+    @Override
+    public Serde<?> valueSerde() {
+        return valueSerde;
+    }
+
+    TimestampExtractor extractor() {
+        return around.config().defaultTimestampExtractor();
+    }
+
+    /// Made when somebody asks for it: tasks without persistent stores leave no trace.
+    @Override
+    public File stateDir() {
+        if (!directory.isDirectory() && !directory.mkdirs()) {
+            throw new ProcessorStateException("The state directory " + directory
+                    + " cannot be made. Check state.dir and its permissions.");
+        }
+        return directory;
+    }
+
+    @Override
+    public StreamsMetrics metrics() {
+        return task.meters;
+    }
+
+    @Override
+    public Map<String, Object> appConfigs() {
+        return around.config().originals();
+    }
+
+    @Override
+    public Map<String, Object> appConfigsWithPrefix(String prefix) {
+        return around.config().originalsWithPrefix(prefix);
+    }
+}

@@ -1,0 +1,3 @@
+/// A sub-topology at work on one partition number: a machine without threads, network or clock.
+/// Read [StreamTask] first.
+package moldau.streams.engine.task;

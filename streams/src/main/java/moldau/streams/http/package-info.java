@@ -1,3 +1,0 @@
-/// Stores over HTTP, as JSON and as streams of changes. [QueryServer] listens, [StorePages] answers,
-/// [Peers] asks other instances. Needs Jetty and Jackson, which programs add themselves.
-package moldau.streams.http;

@@ -1,0 +1,216 @@
+package moldau.streams.engine.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import moldau.client.TopicPartition;
+import moldau.streams.processor.TaskId;
+import org.junit.jupiter.api.Test;
+
+/// Groups that share out again and again, as real ones do: threads take what they are given, state
+/// warms up between the rounds.
+class TaskPlacementTest {
+    private static final long END = 1_000_000;
+
+    /// An application: threads by member id, and what became of the last round.
+    private static final class Group {
+        final List<AssignableTask> jobs = new ArrayList<>();
+        final Map<String, Integer> processes = new TreeMap<>();
+        final Map<String, Set<TopicPartition>> owned = new HashMap<>();
+        final Map<String, Set<TaskId>> running = new HashMap<>();
+        final Map<Integer, Map<TaskId, Long>> state = new HashMap<>();
+        AssignmentRules rules = new AssignmentRules(10_000, 2, 0, List.of());
+        boolean isSettled;
+        int moved;
+
+        Group with(int subTopologies, int partitions, boolean stateful) {
+            int from = jobs.size();
+            for (int sub = 0; sub < subTopologies; sub++) {
+                for (int partition = 0; partition < partitions; partition++) {
+                    TaskId id = new TaskId(from + sub, partition);
+                    jobs.add(new AssignableTask(id, Set.of(new TopicPartition("t" + (from + sub), partition)),
+                            stateful, stateful ? END : 0));
+                }
+            }
+            return this;
+        }
+
+        void thread(String member, int process) {
+            processes.put(member, process);
+        }
+
+        void gone(int process) {
+            processes.values().removeIf(each -> each == process);
+            owned.keySet().retainAll(processes.keySet());
+            running.keySet().retainAll(processes.keySet());
+        }
+
+        private ThreadMember worker(String member) {
+            int process = processes.get(member);
+            Map<TaskId, Long> sums = new TreeMap<>(state.getOrDefault(process, Map.of()));
+            for (Map.Entry<String, Set<TaskId>> each : running.entrySet()) {
+                if (processes.get(each.getKey()) == process) sums.keySet().removeAll(each.getValue());
+            }
+            for (TaskId each : running.getOrDefault(member, Set.of())) sums.put(each, ThreadSubscription.RUNNING);
+            return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0,
+                    Map.of("zone", "z" + process % 2)), owned.getOrDefault(member, Set.of()));
+        }
+
+        /// One rebalance, and what members do after it.
+        void shareOut() {
+            List<ThreadMember> workers = processes.keySet().stream().map(this::worker).toList();
+            TaskPlacement placement = new TaskPlacement(jobs, workers, rules);
+            ThreadPlacement seating = new ThreadPlacement(jobs, placement.instances());
+            isSettled = placement.isSettled() && !seating.isHandingOver();
+            check(placement, seating);
+            Map<TaskId, AssignableTask> byId = new HashMap<>();
+            for (AssignableTask each : jobs) byId.put(each.id(), each);
+            seating.seats().forEach((member, seat) -> {
+                Set<TopicPartition> partitions = new HashSet<>();
+                for (TaskId each : seat.active) {
+                    partitions.addAll(byId.get(each).inputs());
+                    if (!running.getOrDefault(member, Set.of()).contains(each)) moved++;
+                }
+                owned.put(member, partitions);
+                running.put(member, new TreeSet<>(seat.active));
+                Map<TaskId, Long> its = state.computeIfAbsent(processes.get(member), _ -> new TreeMap<>());
+                for (TaskId each : seat.active) if (byId.get(each).isStateful()) its.put(each, END);
+                for (TaskId each : seat.standby) its.put(each, END);
+            });
+        }
+
+        private void check(TaskPlacement placement, ThreadPlacement seating) {
+            Map<TaskId, Integer> runs = new HashMap<>();
+            for (Instance each : placement.instances()) {
+                for (TaskId task : each.active) {
+                    runs.merge(task, 1, Integer::sum);
+                    assertFalse(each.standby.contains(task), "active and standby of " + task);
+                }
+            }
+            for (AssignableTask each : jobs) assertEquals(1, runs.get(each.id()), each.id().toString());
+            Map<TopicPartition, String> readers = new HashMap<>();
+            owned.forEach((member, partitions) -> partitions.forEach(at -> readers.put(at, member)));
+            seating.seats().forEach((member, seat) -> {
+                for (AssignableTask job : jobs) {
+                    if (!seat.active.contains(job.id())) continue;
+                    for (TopicPartition each : job.inputs()) {
+                        assertEquals(member, readers.getOrDefault(each, member), "taken from its owner");
+                    }
+                }
+            });
+        }
+
+        int settle() {
+            for (int rounds = 1; rounds < 100; rounds++) {
+                shareOut();
+                if (isSettled) return rounds;
+            }
+            throw new AssertionError("does not settle");
+        }
+
+        int least() {
+            return running.values().stream().mapToInt(Set::size).min().orElse(0);
+        }
+
+        int most() {
+            return running.values().stream().mapToInt(Set::size).max().orElse(0);
+        }
+    }
+
+    @Test
+    void aNewApplicationIsSpreadEvenlyAtOnce() {
+        Group group = new Group().with(2, 4, true).with(1, 4, false);
+        for (int i = 0; i < 4; i++) group.thread("m" + i, i / 2);
+
+        assertEquals(1, group.settle());
+
+        assertEquals(3, group.least());
+        assertEquals(3, group.most());
+    }
+
+    @Test
+    void aNewInstanceGetsStateFirstAndTasksThen() {
+        Group group = new Group().with(1, 8, true);
+        group.thread("a", 1);
+        group.settle();
+        group.moved = 0;
+        group.thread("b", 2);
+
+        group.shareOut();
+        assertEquals(8, group.running.get("a").size(), "nothing moves to where there is no state");
+        assertEquals(2, group.state.get(2).size(), "max.warmup.replicas warm up");
+        group.settle();
+
+        assertEquals(4, group.running.get("a").size());
+        assertEquals(4, group.running.get("b").size());
+        assertEquals(4, group.moved);
+    }
+
+    @Test
+    void whatAnInstanceHadGoesToWhereItsStateIs() {
+        Group group = new Group().with(1, 9, true);
+        group.rules = new AssignmentRules(10_000, 2, 1, List.of());
+        for (int i = 0; i < 3; i++) group.thread("m" + i, i);
+        group.settle();
+        for (Map<TaskId, Long> each : group.state.values()) assertEquals(6, each.size());
+        group.moved = 0;
+
+        group.gone(1);
+        group.shareOut();
+
+        assertEquals(3, group.moved);
+        assertTrue(group.most() <= 5, "spread over both");
+    }
+
+    @Test
+    void copiesStandApartByTags() {
+        Group group = new Group().with(1, 8, true);
+        group.rules = new AssignmentRules(10_000, 2, 1, List.of("zone"));
+        for (int i = 0; i < 4; i++) group.thread("m" + i, i);
+        group.settle();
+
+        for (AssignableTask job : group.jobs) {
+            Set<Integer> zones = new HashSet<>();
+            group.state.forEach((process, tasks) -> {
+                if (tasks.containsKey(job.id())) zones.add(process % 2);
+            });
+            assertEquals(Set.of(0, 1), zones);
+        }
+    }
+
+    @Test
+    void anyGroupSettlesAndThenNothingMoves() {
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            Group group = new Group().with(1 + random.nextInt(3), 1 + random.nextInt(9), true)
+                    .with(random.nextInt(3), 1 + random.nextInt(9), false);
+            group.rules = new AssignmentRules(10_000, 1 + random.nextInt(3), random.nextInt(3), List.of());
+            int member = 0;
+            for (int change = 0; change < 6; change++) {
+                int process = random.nextInt(5);
+                if (random.nextInt(3) == 0 && group.processes.values().stream().distinct().count() > 1) {
+                    group.gone(group.processes.values().iterator().next());
+                } else {
+                    for (int i = random.nextInt(3); i >= 0; i--) group.thread("m" + member++, process);
+                }
+                group.settle();
+                group.moved = 0;
+                group.shareOut();
+                assertEquals(0, group.moved, "moves without need, seed " + seed);
+            }
+            assertTrue(group.most() - group.least() <= 3, "uneven, seed " + seed + ": "
+                    + group.least() + " to " + group.most());
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package moldau.streams.engine.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.TopicPartition;
+import moldau.streams.StreamsConfig;
+import moldau.streams.Topology;
+import moldau.streams.errors.MissingSourceTopicException;
+import moldau.streams.errors.TopologyException;
+import moldau.streams.processor.TaskId;
+import org.junit.jupiter.api.Test;
+
+class TaskLayoutTest {
+    /// clicks -> [by-user] -> out, and users beside it.
+    private static Topology twoSteps(Integer partitions) {
+        Topology topology = new Topology();
+        topology.addSource("clicks", "clicks").addSink("again", "by-user", "clicks")
+                .addSource("by-user", "by-user").addSource("users", "users")
+                .addSink("out", "out", "by-user", "users");
+        topology.blueprint().repartitionTopic("by-user", partitions);
+        return topology;
+    }
+
+    private static TaskLayout layout(Topology topology, Map<String, Integer> known) {
+        StreamsConfig config = new StreamsConfig(
+                Map.of("application.id", "app", "bootstrap.servers", "localhost:9092"));
+        return new TaskLayout(topology.blueprint().plan(config, known.keySet()), known);
+    }
+
+    @Test
+    void aTopicBetweenGetsAsManyPartitionsAsItsWritersHaveTasks() {
+        TaskLayout layout = layout(twoSteps(null), Map.of("clicks", 6, "users", 4));
+
+        assertEquals(6, layout.partitions("app-by-user"));
+        assertEquals(12, layout.inputs().size());
+        assertEquals(Set.of(new TopicPartition("app-by-user", 3), new TopicPartition("users", 3)),
+                layout.inputs().get(new TaskId(1, 3)));
+        assertEquals(Set.of(new TopicPartition("app-by-user", 5)),
+                layout.inputs().get(new TaskId(1, 5)));
+        TaskLayout.Made made = layout.internalTopics(0).getFirst();
+        assertEquals("app-by-user", made.name());
+        assertEquals("-1", made.settings(Map.of()).get("retention.ms"));
+        assertEquals("5", made.settings(Map.of("retention.ms", "5")).get("retention.ms"));
+    }
+
+    @Test
+    void joinedTopicsGetTheSameNumber() {
+        Topology topology = twoSteps(null);
+        topology.blueprint().copartition(List.of("by-user", "users"));
+
+        assertEquals(4, layout(topology, Map.of("clicks", 6, "users", 4)).partitions("app-by-user"));
+    }
+
+    @Test
+    void whatCannotBeJoinedIsRefused() {
+        Topology topology = twoSteps(3);
+        topology.blueprint().copartition(List.of("by-user", "users"));
+
+        var refused = assertThrows(TopologyException.class,
+                () -> layout(topology, Map.of("clicks", 6, "users", 4)));
+
+        assertTrue(refused.getMessage().contains("{app-by-user=3, users=4}"), refused.getMessage());
+    }
+
+    @Test
+    void missingTopicsAreNamed() {
+        var refused = assertThrows(MissingSourceTopicException.class,
+                () -> layout(twoSteps(null), Map.of("users", 4)));
+
+        assertTrue(refused.getMessage().contains("clicks"), refused.getMessage());
+    }
+}

@@ -1,0 +1,85 @@
+package moldau.streams.engine.task;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import moldau.client.TopicPartition;
+import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.record.TimestampType;
+import moldau.client.common.serialization.Serdes;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.StreamsConfig;
+import moldau.streams.Topology;
+import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.processor.TaskId;
+
+/// A task on trial, with what it sends written down.
+final class Bench implements TaskOutput {
+    final List<String> sent = new ArrayList<>();
+    final List<ConsumerRecord<byte[], byte[]>> logged = new ArrayList<>();
+    private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final File directory;
+    private final Map<String, Object> settings = new HashMap<>();
+
+    Bench(File directory) {
+        this.directory = directory;
+        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
+        settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "nobody:1");
+        settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+        settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+    }
+
+    Bench with(String setting, Object value) {
+        settings.put(setting, value);
+        return this;
+    }
+
+    /// Partition 0 of the first sub-topology, with its stores open.
+    StreamTask task(Topology topology) {
+        StreamsConfig config = new StreamsConfig(settings);
+        SubTopology sub =
+                topology.blueprint().plan(config, Set.of()).subTopologies().getFirst();
+        Set<TopicPartition> inputs = new HashSet<>();
+        for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
+        StreamTask task = new StreamTask(new TaskId(sub.id(), 0), sub, inputs, new Surroundings(
+                config, this, new Cache(config.cacheBytes()), directory, Map.of()));
+        task.open();
+        return task;
+    }
+
+    /// Queues a record with the next offset.
+    void add(StreamTask task, String topic, String value, long timestampMs) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long offset = offsets.merge(partition, 1L, Long::sum) - 1;
+        task.add(partition, List.of(
+                record(topic, offset, new byte[] {'k'}, value.getBytes(), timestampMs)));
+    }
+
+    private static ConsumerRecord<byte[], byte[]> record(
+            String topic, long offset, byte[] key, byte[] value, long timestampMs) {
+        return new ConsumerRecord<>(topic, 0, offset, timestampMs, TimestampType.CREATE_TIME,
+                -1, -1, key, value, new RecordHeaders(), Optional.empty());
+    }
+
+    @Override
+    public void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
+            Headers headers) {
+        if (topic.endsWith("-changelog")) {
+            logged.add(record(topic, logged.size(), key, value, timestampMs));
+        } else {
+            sent.add(topic + ":" + new String(value));
+        }
+    }
+
+    @Override
+    public int partitions(String topic) {
+        return 1;
+    }
+}
