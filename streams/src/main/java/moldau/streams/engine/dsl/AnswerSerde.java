@@ -5,7 +5,7 @@ import java.util.Arrays;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// `i8 version` (0; +0x80 without a hash), 16 bytes hash, then the foreign value; nothing if there
 /// is none. The partition decides where the answer goes and is not written.

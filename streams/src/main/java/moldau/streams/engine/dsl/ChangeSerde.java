@@ -7,7 +7,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 import moldau.wire.Varint;
 
 /// An update of a grouped table in its repartition topic. The last byte says what is before it:

@@ -6,7 +6,7 @@ import moldau.client.common.errors.SerializationException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// `i8 version` (1; +0x80 without a hash), `i8 kind`, 16 bytes hash, primary key, `i32 partition`.
 /// Version 0 has no partition; it is read only.

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// `i64 time, i8 side (1 left, 0 right), key`: bytewise order is order of time.
 final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaults {

@@ -8,7 +8,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// The values of one key and time: `i8 1, i32 count`, then for each `i32 length, i8 side (1 left, 0
 /// right), value`.

@@ -4,7 +4,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// Halves of serdes that wrap the program's own ones. They are used alone by topics, and have to be
 /// told the application's defaults then.

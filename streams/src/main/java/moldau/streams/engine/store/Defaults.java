@@ -2,7 +2,6 @@ package moldau.streams.engine.store;
 
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.serialization.Serde;
-import moldau.streams.engine.topology.TakesDefaults;
 
 /// Finds the serde of a store that may have been given none.
 final class Defaults {

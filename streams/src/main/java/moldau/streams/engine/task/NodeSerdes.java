@@ -4,7 +4,7 @@ import moldau.client.common.config.ConfigException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
-import moldau.streams.engine.topology.TakesDefaults;
+import moldau.streams.engine.store.TakesDefaults;
 
 /// Finds serializers and deserializers for nodes: their own, or the application's.
 record NodeSerdes(StreamTask task, String node) {

@@ -1,4 +1,4 @@
-package moldau.streams.engine.topology;
+package moldau.streams.engine.store;
 
 import moldau.client.common.serialization.Serde;
 
