@@ -6,7 +6,7 @@ import moldau.base.Endpoint;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.replication.raft.Voter;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Features;
@@ -22,7 +22,7 @@ final class Advertised {
     /// @param doors open listeners, for those whose port was left to the system
     static BrokerRegistrationRequest registration(
             NodeSettings node, String clusterId, Uuid incarnation, List<Uuid> directories,
-            List<Door> doors, long previousEpoch, String rack) {
+            List<BoundListener> doors, long previousEpoch, String rack) {
         return BrokerRegistrationRequest.DEFAULT
                 .withBrokerId(node.nodeId())
                 .withClusterId(clusterId)
@@ -71,12 +71,12 @@ final class Advertised {
     }
 
     /// Where clients and other brokers reach this one.
-    static List<BrokerRegistrationRequest.Listener> listeners(NodeSettings node, List<Door> doors) {
+    static List<BrokerRegistrationRequest.Listener> listeners(NodeSettings node, List<BoundListener> doors) {
         var listeners = new ArrayList<BrokerRegistrationRequest.Listener>();
         for (Listener each : node.advertised()) {
             Endpoint at = each.at();
             int port = at.port();
-            for (Door door : doors) {
+            for (BoundListener door : doors) {
                 if (port == 0 && door.name().equals(each.name())) port = door.bound().port();
             }
             listeners.add(new BrokerRegistrationRequest.Listener(

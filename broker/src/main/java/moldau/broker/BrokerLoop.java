@@ -8,8 +8,8 @@ import moldau.base.Network;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.BrokerSide.Needs;
-import moldau.broker.api.Handler;
 import moldau.broker.api.Dispatch;
+import moldau.broker.api.Handler;
 import moldau.broker.api.Local;
 import moldau.broker.api.Participation;
 import moldau.broker.api.WriteTxnMarkers;
@@ -21,32 +21,32 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
-import moldau.broker.connection.Conversations;
+import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.controller.DirectoryReports;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.TransactionCoordinators;
-import moldau.broker.partition.Checkpoints;
-import moldau.broker.partition.Cleaners;
-import moldau.broker.partition.Compacting;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Components;
-import moldau.broker.partition.Directory;
-import moldau.broker.partition.Holdings;
-import moldau.broker.partition.Incarnation;
-import moldau.broker.partition.Moves;
-import moldau.broker.partition.Opener;
 import moldau.broker.partition.Partition;
-import moldau.broker.partition.Scrubbing;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
-import moldau.broker.partition.Upkeep;
 import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.Fetchers;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.BrokerIncarnation;
+import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LogMoves;
+import moldau.broker.storage.LogOpener;
+import moldau.broker.upkeep.CheckpointWriter;
+import moldau.broker.upkeep.CleanerSlots;
+import moldau.broker.upkeep.Compactor;
+import moldau.broker.upkeep.LogUpkeep;
+import moldau.broker.upkeep.Scrubber;
 import moldau.wire.message.Api;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,16 +60,17 @@ final class BrokerLoop {
     private final NodeSettings node;
     private final Shard shard;
     private final Components components = new Components();
-    private final Holdings holdings;
+    private final AssignedPartitions holdings;
     private final Local local;
-    private Conversations conversations;
+    private ClientConnections conversations;
 
     /// What all loops of a broker have in common.
     ///
     /// @param locals of all loops, in their order: filled one after the other
     record Common(
-            World world, NodeSettings node, Needs needs, List<Directory> directories, Shards shards, Opener opener,
-            Checkpoints checkpoints, Cleaners cleaners, List<Local> locals, WriteTxnMarkers markers) {}
+            World world, NodeSettings node, Needs needs, List<DataDirectory> directories, Shards shards,
+                    LogOpener opener,
+            CheckpointWriter checkpoints, CleanerSlots cleaners, List<Local> locals, WriteTxnMarkers markers) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -78,35 +79,35 @@ final class BrokerLoop {
         this.shard = common.shards().at(index);
         Needs needs = common.needs();
         var configs = new Configs(node);
-        this.local = coordinators(common, configs);
+        var moves = new LogMoves(node.nodeId(), shard, common.opener(), world.random());
+        this.local = coordinators(common, configs, moves);
         components.add(settings);
 
-        var self = new Incarnation(node.nodeId(), needs.brokerEpoch());
-        this.holdings = new Holdings(self, shard, common.shards(), common.opener(), configs, components);
+        var self = new BrokerIncarnation(node.nodeId(), needs.brokerEpoch());
+        this.holdings = new AssignedPartitions(self, shard, common.shards(), common.opener(), moves, configs,
+                components);
         Fetchers fetchers = replicate(common, configs);
         var reports = new DirectoryReports(
                 node.nodeId(), shard, common.directories(), needs.controller(), needs.brokerEpoch());
         components.add(reports);
-        var moves = new Moves(node.nodeId(), shard, common.opener(), world.random());
         moves.removals(holdings::later);
-        shard.moves(moves);
         components.add(moves);
 
-        Compacting compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
-                ? new Compacting(shard, holdings, common.checkpoints(), common.cleaners(),
-                        () -> Cleaners.Rules.of(configs.layers(shard.image()).effective()))
+        Compactor compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
+                ? new Compactor(shard, holdings, common.checkpoints(), common.cleaners(),
+                        () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective()))
                 : null;
-        var upkeep = new Upkeep(
-                shard, holdings, common.checkpoints(), Upkeep.Pace.of(node.settings()), compacting);
+        var upkeep = new LogUpkeep(
+                shard, holdings, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));
-        var scrubbing = new Scrubbing(shard, new Mending(fetchers),
-                Scrubbing.Pace.of(node.settings(), common.shards().count()), world.random());
+        var scrubbing = new Scrubber(shard, new Mending(fetchers),
+                Scrubber.Pace.of(node.settings(), common.shards().count()), world.random());
         shard.scrubbing(scrubbing);
         components.add(scrubbing);
     }
 
-    private Local coordinators(Common common, Configs configs) {
+    private Local coordinators(Common common, Configs configs, LogMoves moves) {
         Settings settings = node.settings();
         Needs needs = common.needs();
         var brokers = new Brokers(new Brokers.Self(
@@ -124,7 +125,7 @@ final class BrokerLoop {
         components.add(groups);
         components.add(transactions);
         components.add(brokers);
-        return new Local(configs, groups, producerIds, transactions, participation);
+        return new Local(configs, groups, producerIds, transactions, participation, moves);
     }
 
     private Fetchers replicate(Common common, Configs configs) {
@@ -152,8 +153,8 @@ final class BrokerLoop {
                 : network;
     }
 
-    private static Moves.Listener whenMoved(Opener opener, DirectoryReports reports, Upkeep upkeep) {
-        return new Moves.Listener() {
+    private static LogMoves.Listener whenMoved(LogOpener opener, DirectoryReports reports, LogUpkeep upkeep) {
+        return new LogMoves.Listener() {
             @Override
             public void told(Partition partition) {
                 reports.look(partition);
@@ -169,7 +170,7 @@ final class BrokerLoop {
 
     /// Gives clients something to talk to: `table` needs all loops, so it comes last.
     void answer(Map<Api, Handler> table, Admission admission) {
-        conversations = new Conversations(shard.loop(), world.clock(), Limits.of(node.settings()),
+        conversations = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
                 admission, new Dispatch(table, shard), Refusals::log);
     }
 
@@ -181,7 +182,7 @@ final class BrokerLoop {
         return shard;
     }
 
-    Holdings holdings() {
+    AssignedPartitions holdings() {
         return holdings;
     }
 
@@ -189,7 +190,7 @@ final class BrokerLoop {
         return local;
     }
 
-    Conversations conversations() {
+    ClientConnections conversations() {
         return conversations;
     }
 

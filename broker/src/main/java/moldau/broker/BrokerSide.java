@@ -22,23 +22,23 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.connection.Admission;
-import moldau.broker.connection.Conversations;
+import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.metrics.ClientFigures;
-import moldau.broker.partition.Checkpoints;
 import moldau.broker.partition.Component;
-import moldau.broker.partition.Directory;
-import moldau.broker.partition.Holdings;
-import moldau.broker.partition.LogDirs;
-import moldau.broker.partition.Opener;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
-import moldau.broker.partition.Strays;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
-import moldau.broker.partition.Cleaners;
-import moldau.broker.partition.Closing;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LogCloser;
+import moldau.broker.storage.LogOpener;
+import moldau.broker.storage.StrayLogs;
+import moldau.broker.upkeep.CheckpointWriter;
+import moldau.broker.upkeep.CleanerSlots;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
@@ -55,12 +55,12 @@ final class BrokerSide {
 
     private final World world;
     private final NodeSettings node;
-    private final List<Directory> directories;
-    private final LogDirs dirs;
+    private final List<DataDirectory> directories;
+    private final DataDirectories dirs;
     private final Throttles throttles;
     private final Failures failures;
     private final Shards shards;
-    private final Opener opener;
+    private final LogOpener opener;
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients = new ClientFigures();
     private final Admission admission;
@@ -68,7 +68,7 @@ final class BrokerSide {
     /// What the node has to know of the directories.
     interface Failures {
         /// A directory failed. On any thread.
-        void directoryFailed(Directory directory, RuntimeException why);
+        void directoryFailed(DataDirectory directory, RuntimeException why);
 
         /// Other directories take no new replicas now. On any thread.
         void cordonsChanged();
@@ -82,13 +82,13 @@ final class BrokerSide {
             LongSupplier brokerEpoch) {}
 
     BrokerSide(
-            World world, NodeSettings node, List<Directory> directories, Needs needs, Failures failures) {
+            World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
         this.world = world;
         this.node = node;
         this.directories = directories;
         var all = new ArrayList<LogDir>();
         for (String each : node.logDirs()) all.add(world.disk(new LogDir(each)).dir());
-        this.dirs = new LogDirs(node.logDirs(), all, directories);
+        this.dirs = new DataDirectories(node.logDirs(), all, directories);
         dirs.cordon(node.settings().get(BrokerSettings.CORDONED_LOG_DIRS));
         this.failures = failures;
         Settings settings = node.settings();
@@ -104,12 +104,12 @@ final class BrokerSide {
                     this::broken);
         }
         this.shards = new Shards(shards);
-        this.opener = new Opener(dirs, OPEN_FILES_MAX, failures::directoryFailed);
+        this.opener = new LogOpener(dirs, OPEN_FILES_MAX, failures::directoryFailed);
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
-                new Checkpoints(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
-                new Cleaners(), locals, markers);
+                new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
+                new CleanerSlots(), locals, markers);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);
@@ -164,7 +164,7 @@ final class BrokerSide {
     }
 
     private void broken(LogDir dir, RuntimeException why) {
-        for (Directory each : directories) {
+        for (DataDirectory each : directories) {
             if (each.disk().dir().equals(dir)) failures.directoryFailed(each, why);
         }
     }
@@ -174,7 +174,7 @@ final class BrokerSide {
         return new BrokerVitals(loops, dirs, clients);
     }
 
-    LogDirs dirs() {
+    DataDirectories dirs() {
         return dirs;
     }
 
@@ -183,15 +183,15 @@ final class BrokerSide {
     }
 
     /// @return those of each shard
-    Holdings[] holdings() {
-        return loops.stream().map(BrokerLoop::holdings).toArray(Holdings[]::new);
+    AssignedPartitions[] holdings() {
+        return loops.stream().map(BrokerLoop::holdings).toArray(AssignedPartitions[]::new);
     }
 
     /// Who is behind the listeners for clients and brokers.
-    Doors.House house() {
-        return new Doors.House(false, admission,
+    NodeListeners.House house() {
+        return new NodeListeners.House(false, admission,
                 loops.stream().map(BrokerLoop::loop).toArray(Loop[]::new),
-                loops.stream().map(BrokerLoop::conversations).toArray(Conversations[]::new));
+                loops.stream().map(BrokerLoop::conversations).toArray(ClientConnections[]::new));
     }
 
     /// Closes the connections that came by a listener. On any thread.
@@ -201,7 +201,7 @@ final class BrokerSide {
 
     /// Sets logs aside that were found and are not this broker's, as an up to date image says.
     void setStrangersAside(ClusterImage image) {
-        Strays strays = opener.strays();
+        StrayLogs strays = opener.strays();
         world.work().run("strangers", () -> strays.setStrangersAside(node.nodeId(), image),
                 loops.getFirst().loop(), failure -> {
                     if (failure != null) throw failure;
@@ -214,7 +214,7 @@ final class BrokerSide {
         BrokerLoop first = loops.getFirst();
         first.loop().insist(() -> {
             // What was to be deleted when the life before ended.
-            for (Directory each : directories) {
+            for (DataDirectory each : directories) {
                 first.holdings().later(each.inventory().removal(each.disk(), delayMs));
             }
         });
@@ -222,7 +222,7 @@ final class BrokerSide {
     }
 
     /// Takes a failed directory offline: its partitions answer KAFKA_STORAGE_ERROR from now on.
-    void offline(Directory directory) {
+    void offline(DataDirectory directory) {
         LogDir dir = directory.disk().dir();
         dirs.failed(dir);
         for (BrokerLoop each : loops) each.loop().insist(() -> each.holdings().offline(dir));
@@ -230,13 +230,13 @@ final class BrokerSide {
 
     /// Closes conversations, then logs, and syncs them; `closed` runs on the controller's loop, with what
     /// [#markClean] wants.
-    void stop(Consumer<List<Closing.Closed>> closed) {
+    void stop(Consumer<List<LogCloser.Closed>> closed) {
         var missing = new AtomicInteger(loops.size());
-        var logs = new ArrayList<Closing.Closed>();
+        var logs = new ArrayList<LogCloser.Closed>();
         for (BrokerLoop each : loops) {
             each.loop().insist(() -> {
                 each.stop();
-                new Closing(each.shard(), each.holdings(), directories).start(closings -> {
+                new LogCloser(each.shard(), each.holdings(), directories).start(closings -> {
                     synchronized (logs) {
                         logs.addAll(closings);
                     }
@@ -250,8 +250,8 @@ final class BrokerSide {
     /// Writes all checkpoints, and into each directory the mark of a clean stop, unless it failed on the
     /// way. The mark speaks of the metadata log, too: only after that is closed. `marked` runs on the
     /// controller's loop.
-    void markClean(List<Closing.Closed> logs, long brokerEpoch, Task marked) {
-        world.work().run(this, () -> Closing.mark(directories, logs, brokerEpoch),
+    void markClean(List<LogCloser.Closed> logs, long brokerEpoch, Task marked) {
+        world.work().run(this, () -> LogCloser.mark(directories, logs, brokerEpoch),
                 world.loops().controller(), failure -> {
                     if (failure != null) LOG.error("The stop was not clean", failure);
                     marked.run();

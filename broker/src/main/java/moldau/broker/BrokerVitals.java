@@ -7,15 +7,15 @@ import moldau.base.LogDir;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.Vitals.Asked;
+import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.ConnectionFigures;
-import moldau.broker.connection.Conversations;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.metrics.PartitionFigures;
-import moldau.broker.partition.LogDirs;
 import moldau.broker.partition.Shard;
+import moldau.broker.storage.DataDirectories;
 
 /// What the broker side of a node tells of itself: its loops are asked all at once. Blocks.
-record BrokerVitals(List<BrokerLoop> loops, LogDirs dirs, ClientFigures clients) {
+record BrokerVitals(List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the directory failed");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount", "Directories that failed");
     private static final Metric CORDONED = directory(
@@ -31,7 +31,7 @@ record BrokerVitals(List<BrokerLoop> loops, LogDirs dirs, ClientFigures clients)
         var asked = new ArrayList<Asked<OfLoop>>();
         for (BrokerLoop loop : loops) {
             Shard shard = loop.shard();
-            Conversations of = loop.conversations();
+            ClientConnections of = loop.conversations();
             asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures())));
             shard.traffic().tell(to);
             shard.waits().tell(to);

@@ -1,6 +1,5 @@
 package moldau.broker;
 
-import java.util.List;
 import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
@@ -13,8 +12,8 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.Admission;
+import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.ConnectionFigures;
-import moldau.broker.connection.Conversations;
 import moldau.broker.connection.HostLimits;
 import moldau.broker.connection.Limits;
 import moldau.broker.connection.RequestMeters;
@@ -33,7 +32,7 @@ final class ControllerSide {
     private final World world;
     private final NodeSettings node;
     private final Loop loop;
-    private final Conversations conversations;
+    private final ClientConnections conversations;
     private final Admission admission;
     private final ControllerEnrolment enrolment;
 
@@ -58,7 +57,7 @@ final class ControllerSide {
         var configs = new Configs(node);
         admission = new Admission(world.clock(), () -> configs.connections(needs.feed().image()),
                 new HostLimits(world, loop), null);
-        conversations = new Conversations(loop, world.clock(), Limits.of(settings), admission,
+        conversations = new ClientConnections(loop, world.clock(), Limits.of(settings), admission,
                 new Dispatch(table, null), Refusals::log);
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
@@ -69,9 +68,9 @@ final class ControllerSide {
     /// Opens the controller's listeners. On any thread.
     ///
     /// @throws moldau.base.fault.NetworkFault if an address cannot be had
-    void open(Doors doors) {
-        var house = new Doors.House(
-                true, admission, new Loop[] {loop}, new Conversations[] {conversations});
+    void open(NodeListeners doors) {
+        var house = new NodeListeners.House(
+                true, admission, new Loop[] {loop}, new ClientConnections[] {conversations});
         for (Listener each : node.controllerListeners()) doors.open(each.name(), each.at(), house);
     }
 

@@ -16,8 +16,8 @@ import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.MetadataLogSettings;
-import moldau.broker.partition.Directory;
 import moldau.broker.quorum.VoterMessages;
+import moldau.broker.storage.DataDirectory;
 import moldau.log.Logs;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Timeouts;
@@ -36,13 +36,13 @@ final class Home {
     private static final Logger LOG = LoggerFactory.getLogger(Home.class);
 
     private final String clusterId;
-    private final List<Directory> directories;
-    private final Directory metadata;
+    private final List<DataDirectory> directories;
+    private final DataDirectory metadata;
     private final List<MetadataRecord> bootstrap;
-    private final Set<Directory> failed = new LinkedHashSet<>();
+    private final Set<DataDirectory> failed = new LinkedHashSet<>();
 
     private Home(
-            String clusterId, List<Directory> directories, Directory metadata,
+            String clusterId, List<DataDirectory> directories, DataDirectory metadata,
             List<MetadataRecord> bootstrap) {
         this.clusterId = clusterId;
         this.directories = directories;
@@ -61,12 +61,13 @@ final class Home {
         if (isAlone(settings) && all.isUnformatted()) format(world, settings, all, clusterId);
         Directories.Found found = all.open(settings.nodeId());
         try {
-            found.offline().forEach((dir, fault) -> LOG.error("Log directory {} is offline: {}", dir, fault.getMessage()));
-            var directories = new ArrayList<Directory>();
-            Directory metadata = null;
+            found.offline().forEach((dir, fault) -> LOG.error("Log directory {} is offline: {}", dir,
+                    fault.getMessage()));
+            var directories = new ArrayList<DataDirectory>();
+            DataDirectory metadata = null;
             for (Directories.Ready ready : found.ready()) {
                 var logs = new Logs(ready.disk());
-                Directory directory = Directory.of(ready.id(), ready.disk(), logs, logs.takeInventory());
+                DataDirectory directory = DataDirectory.of(ready.id(), ready.disk(), logs, logs.takeInventory());
                 directory.unopened().remove(MetadataLog.PARTITION);
                 directories.add(directory);
                 if (ready == found.metadata()) metadata = directory;
@@ -153,7 +154,7 @@ final class Home {
         return clusterId;
     }
 
-    List<Directory> directories() {
+    List<DataDirectory> directories() {
         return directories;
     }
 
@@ -165,7 +166,7 @@ final class Home {
     /// The broker epoch of the former life if it ended in good order everywhere; -1 if not (KIP-966).
     long previousEpoch() {
         long epoch = -1;
-        for (Directory each : directories) {
+        for (DataDirectory each : directories) {
             if (!each.inventory().isClean()) return -1;
             epoch = each.inventory().cleanBrokerEpoch().getAsLong();
         }
@@ -173,19 +174,19 @@ final class Home {
     }
 
     /// @return whether no directory is left, or the one with the metadata failed
-    synchronized boolean failed(Directory directory) {
+    synchronized boolean failed(DataDirectory directory) {
         failed.add(directory);
         return directory == metadata || failed.size() == directories.size();
     }
 
     synchronized List<Uuid> failedIds() {
         var ids = new ArrayList<Uuid>();
-        for (Directory each : failed) ids.add(each.id());
+        for (DataDirectory each : failed) ids.add(each.id());
         return ids;
     }
 
     void close() {
-        for (Directory each : directories) {
+        for (DataDirectory each : directories) {
             try {
                 each.disk().unlock();
             } catch (DiskFault broken) {

@@ -14,7 +14,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.broker.security.Guards;
 import moldau.state.cluster.ClusterImage;
 import org.slf4j.Logger;
@@ -29,14 +29,14 @@ final class ListenerChanges {
     private final Loop loop;
     private final Configs configs;
     private final Guards guards;
-    private final Doors doors;
+    private final NodeListeners doors;
     private final BrokerSide broker;
     private final Consumer<NodeSettings> changed;
     private ConfigLayers seen;
     private boolean isOpening;
 
     /// @param changed hears where this node listens from now on, for others to be told
-    ListenerChanges(World world, NodeSettings node, Guards guards, Doors doors, BrokerSide broker,
+    ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners doors, BrokerSide broker,
             Consumer<NodeSettings> changed) {
         this.world = world;
         this.loop = world.loops().controller();
@@ -58,10 +58,10 @@ final class ListenerChanges {
         if (!(read instanceof NodeSettings.Read.Good(NodeSettings wanted))) return;
         Set<String> names = wanted.listeners().stream().map(Listener::name).collect(Collectors.toSet());
         var surplus = new ArrayList<String>();
-        for (Door each : doors.open()) {
+        for (BoundListener each : doors.open()) {
             if (!each.controller() && !names.contains(each.name())) surplus.add(each.name());
         }
-        Set<String> open = doors.open().stream().map(Door::name).collect(Collectors.toSet());
+        Set<String> open = doors.open().stream().map(BoundListener::name).collect(Collectors.toSet());
         List<Listener> missing = wanted.listeners().stream().filter(each -> !open.contains(each.name())).toList();
         for (String each : surplus) close(each);
         if (!missing.isEmpty()) open(missing, wanted, image);
@@ -85,7 +85,7 @@ final class ListenerChanges {
             if (failure != null) throw failure;
             for (Listener each : ready) {
                 try {
-                    Door door = doors.open(each.name(), each.at(), broker.house());
+                    BoundListener door = doors.open(each.name(), each.at(), broker.house());
                     LOG.info("The listener {} is open at {}", door.name(), door.bound());
                 } catch (NetworkFault cannotListen) {
                     LOG.error("The listener {} cannot be opened: {}", each.name(), cannotListen.getMessage());

@@ -3,14 +3,14 @@ package moldau.broker;
 import java.util.List;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.Membership;
-import moldau.broker.partition.LogDirs;
+import moldau.broker.storage.DataDirectories;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
 import moldau.wire.Uuid;
 
 /// What a broker's membership goes by, from the metadata that the broker has applied.
-record MemberView(int nodeId, ClusterFeed feed, LogDirs dirs) implements Membership.Known {
+record MemberView(int nodeId, ClusterFeed feed, DataDirectories dirs) implements Membership.Known {
 
     @Override
     public long metadataOffset() {

@@ -18,13 +18,13 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.metadata.MetadataLog;
-import moldau.broker.partition.Directory;
 import moldau.broker.security.Guards;
+import moldau.broker.storage.DataDirectory;
 import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ControllerLimits;
@@ -57,7 +57,7 @@ public final class Node {
     private final ClusterFeed feed;
     private final LocalChannel channel;
     private final Elsewhere elsewhere;
-    private final Doors doors;
+    private final NodeListeners doors;
     private final Guards guards;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> broken = new CompletableFuture<>();
@@ -76,7 +76,7 @@ public final class Node {
         this.home = home;
         this.loop = world.loops().controller();
         this.guards = guards;
-        this.doors = new Doors(guards, socketBuffers(settings.settings()));
+        this.doors = new NodeListeners(guards, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
@@ -111,7 +111,7 @@ public final class Node {
                         this::brokerEpoch),
                 new BrokerSide.Failures() {
                     @Override
-                    public void directoryFailed(Directory directory, RuntimeException why) {
+                    public void directoryFailed(DataDirectory directory, RuntimeException why) {
                         Node.this.directoryFailed(directory, why);
                     }
 
@@ -245,7 +245,7 @@ public final class Node {
     private Membership newMembership() {
         Settings all = settings.settings();
         var ids = new ArrayList<Uuid>();
-        for (Directory each : home.directories()) {
+        for (DataDirectory each : home.directories()) {
             if (broker.dirs().has(each.disk().dir())) ids.add(each.id());
         }
         var registration = Advertised.registration(settings, home.clusterId(),
@@ -291,7 +291,7 @@ public final class Node {
 
     /// Others are told where this broker listens, but not of what could not be opened.
     private void movedTo(NodeSettings wanted) {
-        List<Door> open = doors.open();
+        List<BoundListener> open = doors.open();
         membership.movedTo(Advertised.listeners(wanted, open).stream()
                 .filter(each -> open.stream().anyMatch(door -> door.name().equals(each.name()))).toList());
     }
@@ -305,7 +305,7 @@ public final class Node {
         return member == null ? -1 : member.epoch();
     }
 
-    private void directoryFailed(Directory directory, RuntimeException why) {
+    private void directoryFailed(DataDirectory directory, RuntimeException why) {
         LOG.error("Log directory {} failed and is offline from now on", directory, why);
         boolean last = home.failed(directory);
         broker.offline(directory);
@@ -331,7 +331,7 @@ public final class Node {
     }
 
     /// Open listeners with their real ports.
-    public List<Door> doors() {
+    public List<BoundListener> doors() {
         return doors.open();
     }
 

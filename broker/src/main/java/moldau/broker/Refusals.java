@@ -1,7 +1,7 @@
 package moldau.broker;
 
 import moldau.base.Printable;
-import moldau.broker.connection.Conversation;
+import moldau.broker.connection.ClientConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +11,7 @@ final class Refusals {
 
     private Refusals() {}
 
-    static void log(Conversation conversation, String why) {
+    static void log(ClientConnection conversation, String why) {
         if (LOG.isInfoEnabled()) LOG.info("Closing the connection of {}: {}", conversation.peer(), Printable.of(why));
     }
 }

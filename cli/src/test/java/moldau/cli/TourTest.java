@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class TourTest {
         var good = (NodeSettings.Read.Good) NodeSettings.development(changes);
         world = new OsWorld(OsWorld.Options.standard());
         node = Node.start(world, good.node(), "");
-        for (Door each : node.doors()) {
+        for (BoundListener each : node.doors()) {
             if (!each.controller()) address = each.bound().toString();
         }
     }

@@ -15,7 +15,7 @@ public record Decision<R, A>(
         List<R> records,
         Transaction transaction,
         A answer,
-        List<Owed.Given<?>> others,
+        List<PendingReply.Given<?>> others,
         Next<R, A> next) {
 
     /// Goes on from a decision that has been appended and applied.
@@ -54,7 +54,7 @@ public record Decision<R, A>(
         return new Decision<>(records, Transaction.NONE, null, List.of(), next);
     }
 
-    public Decision<R, A> withOthers(List<Owed.Given<?>> others) {
+    public Decision<R, A> withOthers(List<PendingReply.Given<?>> others) {
         return new Decision<>(records, transaction, answer, others, next);
     }
 

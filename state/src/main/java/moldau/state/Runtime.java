@@ -31,7 +31,7 @@ public final class Runtime<R> {
     private final int commitTimeoutMs;
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    private final Set<Owed<?>> parked = new LinkedHashSet<>();
+    private final Set<PendingReply<?>> parked = new LinkedHashSet<>();
 
     private State state = State.LOADING;
     private long appliedEnd;
@@ -41,7 +41,7 @@ public final class Runtime<R> {
     private enum State { LOADING, ACTIVE, FAILED }
 
     /// An answer and the end of the log it depends on.
-    private record Waiting(long endOffset, long deadlineMs, Owed.Given<?> given) {
+    private record Waiting(long endOffset, long deadlineMs, PendingReply.Given<?> given) {
     }
 
     /// @param commitTimeoutMs an answer whose records are not committed by then is refused with
@@ -84,13 +84,13 @@ public final class Runtime<R> {
     }
 
     /// Asks the machine. `decide` runs now, if we lead; `reply` gets its answer when it may.
-    public <A> void ask(long nowMs, Reply<A> reply, Function<Owed<A>, Decision<R, A>> decide) {
+    public <A> void ask(long nowMs, Reply<A> reply, Function<PendingReply<A>, Decision<R, A>> decide) {
         if (state == State.LOADING) {
             reply.refused(Refusal.LOADING);
         } else if (state == State.FAILED) {
             reply.refused(Refusal.NOT_LEADER);
         } else {
-            var owed = new Owed<>(reply);
+            var owed = new PendingReply<>(reply);
             Refusal refusal = carry(nowMs, owed, () -> decide.apply(owed));
             if (refusal != null) owed.refuse(refusal);
             settle();
@@ -126,12 +126,12 @@ public final class Runtime<R> {
     /// within each kind. The runtime answers `NOT_LEADER` from now on.
     public void fail(Refusal why) {
         state = State.FAILED;
-        var refused = new ArrayList<Owed<?>>(waiting.size() + parked.size());
+        var refused = new ArrayList<PendingReply<?>>(waiting.size() + parked.size());
         for (Waiting each : waiting) refused.add(each.given().to());
         refused.addAll(parked);
         waiting.clear();
         parked.clear();
-        for (Owed<?> owed : refused) owed.refuse(why);
+        for (PendingReply<?> owed : refused) owed.refuse(why);
     }
 
     /// Whether the machine answers, as opposed to loading or gone.
@@ -154,7 +154,7 @@ public final class Runtime<R> {
     ///
     /// @param owed who asked; null for a tick
     /// @return why the log took no records, and then `owed` is still to be refused; null if it did
-    private <A> Refusal carry(long nowMs, Owed<A> owed, Decision.Next<R, A> first) {
+    private <A> Refusal carry(long nowMs, PendingReply<A> owed, Decision.Next<R, A> first) {
         assert !deciding : "a machine may not be asked from within its own decision";
         deciding = true;
         boolean answered = owed == null;
@@ -163,7 +163,7 @@ public final class Runtime<R> {
                 Decision<R, A> decision = next.decide();
                 Refusal refusal = append(decision);
                 if (refusal != null) return answered ? null : refusal;
-                for (Owed.Given<?> given : decision.others()) {
+                for (PendingReply.Given<?> given : decision.others()) {
                     boolean known = given.to() == owed || parked.remove(given.to());
                     assert known : "not owed";
                     answered |= given.to() == owed;
@@ -210,7 +210,7 @@ public final class Runtime<R> {
         appliedEnd = lastOffset + 1;
     }
 
-    private void await(long nowMs, Owed.Given<?> given) {
+    private void await(long nowMs, PendingReply.Given<?> given) {
         waiting.add(new Waiting(appliedEnd, nowMs + commitTimeoutMs, given));
     }
 

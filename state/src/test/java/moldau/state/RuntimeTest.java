@@ -260,7 +260,7 @@ final class RuntimeTest {
         private int value;
         private int pending;
         private long deadlineMs = NEVER;
-        private Owed<Integer> parked;
+        private PendingReply<Integer> parked;
 
         Decision<Integer, Integer> add(int amount) {
             Decision<Integer, Integer> decision = Decision.of(List.of(amount), value + amount);
@@ -269,7 +269,7 @@ final class RuntimeTest {
                     : decision.withOthers(List.of(parked.give(value + amount)));
         }
 
-        Decision<Integer, Integer> park(Owed<Integer> owed) {
+        Decision<Integer, Integer> park(PendingReply<Integer> owed) {
             parked = owed;
             return Decision.none();
         }

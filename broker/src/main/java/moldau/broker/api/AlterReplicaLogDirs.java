@@ -2,14 +2,15 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import moldau.base.LogDir;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
-import moldau.broker.partition.LogDirs;
-import moldau.broker.partition.Places;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.ReplicaPlaces;
 import moldau.log.LogName;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.TopicImage;
@@ -21,11 +22,13 @@ import moldau.wire.message.AlterReplicaLogDirsResponse;
 /// Moves replicas to other log directories of this broker (KIP-113). Answers when the moves have begun.
 final class AlterReplicaLogDirs implements Handler {
     private final Shards shards;
-    private final LogDirs dirs;
-    private final Places places;
+    private final List<Local> locals;
+    private final DataDirectories dirs;
+    private final ReplicaPlaces places;
 
-    AlterReplicaLogDirs(Shards shards, LogDirs dirs, Places places) {
+    AlterReplicaLogDirs(Shards shards, List<Local> locals, DataDirectories dirs, ReplicaPlaces places) {
         this.shards = shards;
+        this.locals = locals;
         this.dirs = dirs;
         this.places = places;
     }
@@ -74,7 +77,7 @@ final class AlterReplicaLogDirs implements Handler {
             return exists ? Errors.REPLICA_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         if (partition.isGone()) return Errors.KAFKA_STORAGE_ERROR;
-        shard.moves().begin(partition, dirs.find(dir));
+        locals.get(shard.loop().index()).moves().begin(partition, dirs.find(dir));
         return Errors.NONE;
     }
 }

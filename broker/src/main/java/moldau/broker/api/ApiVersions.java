@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
-import moldau.broker.connection.Conversation;
+import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.wire.Errors;
@@ -51,11 +51,12 @@ public final class ApiVersions implements Handler {
         ApiVersionsRequest body = Bodies.read(request, ApiVersionsRequest::read);
         if (request.version() >= 3) {
             boolean addressed = body.clusterId() != null;
-            if (addressed != (body.nodeId() != -1) || !isLegal(body.clientSoftwareName()) || !isLegal(body.clientSoftwareVersion())) {
+            if (addressed != (body.nodeId() != -1) || !isLegal(body.clientSoftwareName())
+                    || !isLegal(body.clientSoftwareVersion())) {
                 responder.send(ApiVersionsResponse.DEFAULT.withErrorCode(Errors.INVALID_REQUEST)::write);
                 return;
             }
-            request.conversation().software(new Conversation.Software(
+            request.conversation().software(new ClientConnection.Software(
                     body.clientSoftwareName(), body.clientSoftwareVersion()));
             if (request.version() >= ADDRESSED && addressed
                     && !isUs.test(body.clusterId(), body.nodeId())) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import moldau.base.Buffers;
 import moldau.base.fault.DiskFault;
 import moldau.broker.logging.Refused;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Appended;
@@ -35,8 +36,8 @@ final class Appends {
     void append(Producing.Part part, TopicImage topic, ByteBuffer records) {
         Partition partition = shard.partition(topic.id(), part.index());
         if (partition == null || !partition.isLeader()) {
-            part.refuse(partition == null ? Leadership.absent(shard, topic, part.index())
-                    : Leadership.check(partition, Leadership.ANY_EPOCH, false), null);
+            part.refuse(partition == null ? LeaderCheck.absent(shard, topic, part.index())
+                    : LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false), null);
             return;
         }
         if (part.wantsAll() && !partition.leading().hasEnoughInSync()) {
@@ -75,7 +76,7 @@ final class Appends {
                 refuse(part, partition, TransactionErrors.ofProduce(verdict, part.version()),
                         "the partition is not part of the transaction: " + Errors.message(verdict));
             } else if (!partition.isLeader()) {
-                part.refuse(Leadership.check(partition, Leadership.ANY_EPOCH, false), null);
+                part.refuse(LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false), null);
             } else {
                 admitted(part, partition, copy.bytes());
                 shard.writeGathered();

@@ -19,9 +19,9 @@ import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.fetch.Fetch;
 import moldau.broker.metrics.ClientFigures;
-import moldau.broker.partition.LogDirs;
-import moldau.broker.partition.Places;
 import moldau.broker.partition.Shards;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.ReplicaPlaces;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Api;
 
@@ -33,7 +33,7 @@ public final class BrokerApis {
     public record Parts(
             int nodeId, String clusterId, Settings settings, Shards shards, List<Local> locals,
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
-            LogDirs dirs, Places places, WriteTxnMarkers markers, ClientFigures clients) {
+            DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -50,7 +50,7 @@ public final class BrokerApis {
         table.put(Api.FETCH, new Fetch(shards, parts.random(),
                 parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                 new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                        ReplicationSettings.isRackAware(parts.settings()))));
+                        ReplicationSettings.isRackAware(parts.settings())))::handle);
         table.put(Api.LIST_OFFSETS, new ListOffsets(shards));
         table.put(Api.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpoch(shards));
         table.put(Api.DESCRIBE_PRODUCERS, new DescribeProducers(shards));
@@ -67,7 +67,8 @@ public final class BrokerApis {
                 parts.nodeId(), parts.controller(), new Cordoning(parts.dirs())));
         table.put(Api.FIND_COORDINATOR, new FindCoordinator(shards, parts.autoCreation()));
         table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs()));
-        table.put(Api.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirs(shards, parts.dirs(), parts.places()));
+        table.put(Api.ALTER_REPLICA_LOG_DIRS,
+                new AlterReplicaLogDirs(shards, parts.locals(), parts.dirs(), parts.places()));
         table.put(Api.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotas(shards));
         table.put(Api.DESCRIBE_USER_SCRAM_CREDENTIALS, new DescribeScrams(images));
         var telemetry = new Telemetry(parts.shards(), parts.random(), parts.clients(),

@@ -3,7 +3,7 @@ package moldau.broker.api;
 import java.util.Arrays;
 import java.util.List;
 import moldau.broker.config.BrokerSettings;
-import moldau.broker.partition.LogDirs;
+import moldau.broker.storage.DataDirectories;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
@@ -11,9 +11,9 @@ import moldau.wire.message.IncrementalAlterConfigsRequest;
 /// Whether `cordoned.log.dirs` of this broker may become what somebody wants (KIP-1066). Only the broker
 /// knows its directories, so it looks before it asks the controller.
 final class Cordoning {
-    private final LogDirs dirs;
+    private final DataDirectories dirs;
 
-    Cordoning(LogDirs dirs) {
+    Cordoning(DataDirectories dirs) {
         this.dirs = dirs;
     }
 

@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -62,10 +64,10 @@ public final class DeleteRecords implements Handler {
 
     private static short raise(
             Shard shard, Partition partition, String topic, DeleteRecordsRequest.Partition row) {
-        short wrong = Leadership.check(
-                shard, partition, topic, row.partitionIndex(), Leadership.ANY_EPOCH, false);
+        short wrong = LeaderCheck.check(
+                shard, partition, topic, row.partitionIndex(), LeaderCheck.ANY_EPOCH, false);
         if (wrong != Errors.NONE) return wrong;
-        if (InternalTopics.has(topic)) return Errors.INVALID_TOPIC_EXCEPTION;
+        if (CoordinatorTopics.has(topic)) return Errors.INVALID_TOPIC_EXCEPTION;
         LogSettings settings = partition.log().settings();
         if (settings.compacts() && !settings.deletes()) return Errors.POLICY_VIOLATION;
         long highWatermark = partition.log().highWatermark();

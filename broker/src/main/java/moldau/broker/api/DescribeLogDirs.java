@@ -12,10 +12,10 @@ import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
-import moldau.broker.partition.LogDirs;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.storage.DataDirectories;
 import moldau.log.Log;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsRequest;
@@ -27,9 +27,9 @@ final class DescribeLogDirs implements Handler {
     private static final int CORDONS = 5;
 
     private final Shards shards;
-    private final LogDirs dirs;
+    private final DataDirectories dirs;
 
-    DescribeLogDirs(Shards shards, LogDirs dirs) {
+    DescribeLogDirs(Shards shards, DataDirectories dirs) {
         this.shards = shards;
         this.dirs = dirs;
     }

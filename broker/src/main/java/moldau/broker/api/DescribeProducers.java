@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -59,7 +60,7 @@ public final class DescribeProducers implements Handler {
                     "This server does not host this topic-partition.", index);
         }
         Partition partition = shard.partition(topic, index);
-        short wrong = Leadership.check(shard, partition, topic, index, Leadership.ANY_EPOCH, true);
+        short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, true);
         if (wrong != Errors.NONE) return refused(wrong, null, index);
         var producers = new ArrayList<DescribeProducersResponse.Producer>();
         partition.log().producers().forEach(each -> producers.add(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
@@ -100,7 +101,7 @@ public final class DescribeTopicPartitions implements Handler {
                         ? Errors.UNKNOWN_TOPIC_OR_PARTITION
                         : Errors.INVALID_TOPIC_EXCEPTION;
                 topics.add(new DescribeTopicPartitionsResponse.Topic(
-                        error, name, Uuid.ZERO, InternalTopics.has(name), List.of(),
+                        error, name, Uuid.ZERO, CoordinatorTopics.has(name), List.of(),
                         AuthorizedOperations.TOPIC));
                 return;
             }
@@ -113,7 +114,7 @@ public final class DescribeTopicPartitions implements Handler {
             for (int i = from; i < end; i++) partitions.add(partition(i, topic.partition(i)));
             left -= partitions.size();
             topics.add(new DescribeTopicPartitionsResponse.Topic(Errors.NONE, name, topic.id(),
-                    InternalTopics.has(name), partitions, AuthorizedOperations.TOPIC));
+                    CoordinatorTopics.has(name), partitions, AuthorizedOperations.TOPIC));
             if (end < topic.partitionCount()) {
                 next = new DescribeTopicPartitionsResponse.NextCursor(name, end);
             }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
@@ -50,8 +51,8 @@ public final class FindCoordinator implements Handler {
 
     private Coordinator find(Request request, ClusterImage image, byte keyType, String key) {
         return switch (keyType) {
-            case GROUP -> of(request, image, key, InternalTopics.OFFSETS);
-            case TRANSACTION -> of(request, image, key, InternalTopics.TRANSACTIONS);
+            case GROUP -> of(request, image, key, CoordinatorTopics.OFFSETS);
+            case TRANSACTION -> of(request, image, key, CoordinatorTopics.TRANSACTIONS);
             case SHARE -> none(key, Errors.INVALID_REQUEST, "share groups are not offered yet");
             default -> none(key, Errors.INVALID_REQUEST, "unknown coordinator type " + keyType);
         };

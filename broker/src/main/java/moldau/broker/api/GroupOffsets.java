@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Partition;
 import moldau.state.group.GroupErrors;
 import moldau.wire.Errors;
@@ -54,13 +55,14 @@ final class GroupOffsets {
                 request.version() >= JOINS_SINCE);
         routing.<TxnOffsetCommitResponse>ask(request, body.groupId(),
                 (shard, index, next) -> {
-                    Partition partition = shard.partition(InternalTopics.OFFSETS, index);
+                    Partition partition = shard.partition(CoordinatorTopics.OFFSETS, index);
                     if (partition == null || !partition.isLeader()) {
                         refuse.accept(Errors.NOT_COORDINATOR);
                         return;
                     }
                     participations[shard.loop().index()].ask(partition, writer, verdict -> {
-                        if (verdict != Errors.NONE) refuse.accept(TransactionErrors.ofOffsets(verdict, request.version()));
+                        if (verdict != Errors.NONE) refuse.accept(TransactionErrors.ofOffsets(verdict,
+                                request.version()));
                         else if (partition.log().producers().epoch(body.producerId()) > body.producerEpoch()) {
                             refuse.accept(Errors.INVALID_PRODUCER_EPOCH);
                         } else next.run();

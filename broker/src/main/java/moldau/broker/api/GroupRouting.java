@@ -3,6 +3,7 @@ package moldau.broker.api;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.broker.connection.Request;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.GroupCoordinators.Client;
 import moldau.broker.coordinator.GroupCoordinators.Question;
@@ -17,7 +18,7 @@ final class GroupRouting {
 
     /// @param coordinators one for each shard
     GroupRouting(int nodeId, Shards shards, GroupCoordinators[] coordinators) {
-        this.routing = new Routing(nodeId, shards, InternalTopics.OFFSETS);
+        this.routing = new Routing(nodeId, shards, CoordinatorTopics.OFFSETS);
         this.coordinators = coordinators;
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.Path;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -74,7 +75,7 @@ public final class ListOffsets implements Handler {
             Shard shard, String topic, Asked asked, Gather<ListOffsetsResponse.Partition>.Slot slot) {
         ListOffsetsRequest.Partition row = asked.row();
         Partition partition = shard.partition(topic, row.partitionIndex());
-        short wrong = Leadership.check(shard, partition, topic, row.partitionIndex(),
+        short wrong = LeaderCheck.check(shard, partition, topic, row.partitionIndex(),
                 row.currentLeaderEpoch(), asked.replica() == ANY_REPLICA);
         if (wrong != Errors.NONE) {
             slot.put(error(row, wrong));

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
@@ -145,7 +146,7 @@ public final class Metadata implements Handler {
     /// How topics look to one client.
     private record View(ClusterImage image, String listener, int version, boolean operations) {
         MetadataResponse.Topic absent(short error, String name, Uuid id) {
-            return new MetadataResponse.Topic(error, name, id, name != null && InternalTopics.has(name),
+            return new MetadataResponse.Topic(error, name, id, name != null && CoordinatorTopics.has(name),
                     List.of(), AuthorizedOperations.OMITTED);
         }
 
@@ -153,7 +154,7 @@ public final class Metadata implements Handler {
             var partitions = new ArrayList<MetadataResponse.Partition>(topic.partitionCount());
             for (int i = 0; i < topic.partitionCount(); i++) partitions.add(partition(i, topic.partition(i)));
             return new MetadataResponse.Topic(Errors.NONE, topic.name(), topic.id(),
-                    InternalTopics.has(topic.name()), partitions,
+                    CoordinatorTopics.has(topic.name()), partitions,
                     operations ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED);
         }
 

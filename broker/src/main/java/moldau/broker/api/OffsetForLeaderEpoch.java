@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -51,7 +52,7 @@ public final class OffsetForLeaderEpoch implements Handler {
     private static OffsetForLeaderEpochResponse.Partition find(
             Shard shard, String topic, OffsetForLeaderEpochRequest.Partition row) {
         Partition partition = shard.partition(topic, row.partition());
-        short wrong = Leadership.check(
+        short wrong = LeaderCheck.check(
                 shard, partition, topic, row.partition(), row.currentLeaderEpoch(), false);
         EpochEnd end = wrong == Errors.NONE
                 ? partition.log().endOfEpoch(row.leaderEpoch())

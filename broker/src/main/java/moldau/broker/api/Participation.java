@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import moldau.base.settings.Settings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.coordinator.Brokers;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -111,7 +112,7 @@ public final class Participation {
     }
 
     private void ask(Asking asked) {
-        TopicImage topic = shard.image().topic(InternalTopics.TRANSACTIONS);
+        TopicImage topic = shard.image().topic(CoordinatorTopics.TRANSACTIONS);
         if (topic == null) {
             heard(asked, Errors.COORDINATOR_NOT_AVAILABLE);
             return;

@@ -3,6 +3,7 @@ package moldau.broker.api;
 import moldau.base.Buffers;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
@@ -57,7 +58,7 @@ public final class Produce implements Handler {
                     ? Errors.UNKNOWN_TOPIC_ID
                     : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        if (InternalTopics.has(image.name()) && !request.clientId().equals(ADMIN_CLIENT)) {
+        if (CoordinatorTopics.has(image.name()) && !request.clientId().equals(ADMIN_CLIENT)) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
         return Errors.NONE;

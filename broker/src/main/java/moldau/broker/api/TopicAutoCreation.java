@@ -11,6 +11,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.wire.message.CreateTopicsRequest;
 
 /// Creates missing topics through the controller: ordinary ones with the controller's defaults if
@@ -36,7 +37,7 @@ public final class TopicAutoCreation implements AutoCreation {
         var topics = new ArrayList<CreateTopicsRequest.Topic>(names.size());
         var mine = new TreeSet<String>();
         for (String name : names) {
-            boolean wanted = InternalTopics.has(name) || settings.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE);
+            boolean wanted = CoordinatorTopics.has(name) || settings.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE);
             if (wanted && underWay.add(name)) {
                 topics.add(topic(name));
                 mine.add(name);
@@ -49,13 +50,13 @@ public final class TopicAutoCreation implements AutoCreation {
 
     private CreateTopicsRequest.Topic topic(String name) {
         return switch (name) {
-            case InternalTopics.OFFSETS -> internal(name,
+            case CoordinatorTopics.OFFSETS -> internal(name,
                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_NUM_PARTITIONS),
                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR),
                     List.of(config("cleanup.policy", "compact"), config("compression.type", "producer"),
                             config("segment.bytes",
                                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_SEGMENT_BYTES))));
-            case InternalTopics.TRANSACTIONS -> internal(name,
+            case CoordinatorTopics.TRANSACTIONS -> internal(name,
                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
                     List.of(config("cleanup.policy", "compact"), config("compression.type", "uncompressed"),

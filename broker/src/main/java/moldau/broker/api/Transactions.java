@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
@@ -39,7 +40,7 @@ final class Transactions {
     /// @param coordinators one for each shard
     Transactions(int nodeId, Shards shards, TransactionCoordinators[] coordinators, AutoCreation autoCreation) {
         this.shards = shards;
-        this.routing = new Routing(nodeId, shards, InternalTopics.TRANSACTIONS);
+        this.routing = new Routing(nodeId, shards, CoordinatorTopics.TRANSACTIONS);
         this.coordinators = coordinators;
         this.autoCreation = autoCreation;
     }
@@ -138,17 +139,17 @@ final class Transactions {
         AddOffsetsToTxnRequest body = Bodies.read(request, AddOffsetsToTxnRequest::read);
         Consumer<Short> answer = code -> responder.send(
                 AddOffsetsToTxnResponse.DEFAULT.withErrorCode(fenced(code, request.version()))::write);
-        TopicImage offsets = shards.on(request.loop()).image().topic(InternalTopics.OFFSETS);
+        TopicImage offsets = shards.on(request.loop()).image().topic(CoordinatorTopics.OFFSETS);
         if (offsets == null) {
             // Older clients look for the group's coordinator, which would have it made, only after this.
-            autoCreation.create(Set.of(InternalTopics.OFFSETS));
+            autoCreation.create(Set.of(CoordinatorTopics.OFFSETS));
             answer.accept(Errors.COORDINATOR_NOT_AVAILABLE);
             return;
         }
         int partition = FindCoordinator.partitionOf(body.groupId(), offsets.partitionCount());
         var asked = new AddPartitionsToTxnRequest.Transaction(
                 body.transactionalId(), body.producerId(), body.producerEpoch(), false,
-                List.of(new AddPartitionsToTxnRequest.Topic(InternalTopics.OFFSETS, List.of(partition))));
+                List.of(new AddPartitionsToTxnRequest.Topic(CoordinatorTopics.OFFSETS, List.of(partition))));
         add(request.loop(), asked, false, it -> answer.accept(
                 it.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode()));
     }

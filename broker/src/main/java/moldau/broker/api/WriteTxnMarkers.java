@@ -8,8 +8,10 @@ import moldau.base.Loop;
 import moldau.base.fault.DiskFault;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
-import moldau.broker.coordinator.Announcements;
 import moldau.broker.coordinator.Brokers;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.coordinator.MarkerSender;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -46,7 +48,7 @@ public final class WriteTxnMarkers implements Handler {
     }
 
     /// How coordinators on `home` bring their markers to brokers.
-    public Announcements.Teller teller(Loop home, Brokers brokers) {
+    public MarkerSender.Teller teller(Loop home, Brokers brokers) {
         return (broker, markers, answer) -> {
             if (brokers.isSelf(broker)) write(markers, home, answer);
             else brokers.ask(broker, markers, response -> answer.accept((WriteTxnMarkersResponse) response));
@@ -88,7 +90,7 @@ public final class WriteTxnMarkers implements Handler {
 
     private void write(Shard shard, String topic, int index, Marker marker, Consumer<Short> error) {
         Partition partition = shard.partition(topic, index);
-        short wrong = Leadership.check(shard, partition, topic, index, Leadership.ANY_EPOCH, false);
+        short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, false);
         if (wrong == Errors.NONE && !partition.leading().hasEnoughInSync()) wrong = Errors.NOT_ENOUGH_REPLICAS;
         if (wrong != Errors.NONE) {
             error.accept(wrong);
@@ -119,7 +121,7 @@ public final class WriteTxnMarkers implements Handler {
                 locals.get(shard.loop().index()).participation().ended(
                         partition, marker.producerId(), marker.producerEpoch());
                 // A group coordinator goes on only from what is written.
-                boolean ofOffsets = partition.name().topic().equals(InternalTopics.OFFSETS);
+                boolean ofOffsets = partition.name().topic().equals(CoordinatorTopics.OFFSETS);
                 shard.whenWritten(() -> written(partition, marker, offset, error));
                 if (ofOffsets) shard.writeGathered();
             }
@@ -137,7 +139,7 @@ public final class WriteTxnMarkers implements Handler {
             error.accept(Errors.KAFKA_STORAGE_ERROR);
             return;
         }
-        if (partition.name().topic().equals(InternalTopics.OFFSETS)) {
+        if (partition.name().topic().equals(CoordinatorTopics.OFFSETS)) {
             locals.get(partition.shard().loop().index()).groups().marker(partition.name().partition(),
                     new Transaction(marker.producerId(), marker.producerEpoch()),
                     marker.transactionResult(), offset);

@@ -234,7 +234,7 @@ public final class BrokerSettings {
             TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
                     .note("Event loops that serve connections and partitions."));
 
-    /// Ours: see `moldau.broker.partition.Scrubbing`.
+    /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =
             TABLE.add(ofLong("moldau.scrub.interval.ms", 604_800_000).atLeast(1000).internal()
                     .note("How often all logs are read to look for rot."));

@@ -3,10 +3,8 @@ package moldau.broker.config;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.base.settings.Settings;
 import moldau.base.settings.Setting;
-import moldau.broker.partition.Throttled;
-import moldau.broker.partition.Tuning;
+import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Sorted;
@@ -15,15 +13,15 @@ import moldau.wire.batch.Compression;
 import moldau.wire.batch.Rules;
 
 /// All configs in effect under one image, each worked out once. One per loop: topics without own
-/// configs share one [Tuning].
-public final class Configs implements Tuning.Source {
+/// configs share one [TopicTuning].
+public final class Configs implements TopicTuning.Source {
     private final int nodeId;
     private final ConfigLayers file;
     private Sorted<String, String> allBrokers = Sorted.empty();
     private Sorted<String, String> broker = Sorted.empty();
     private ConfigLayers layers;
     private ConnectionLimits connections;
-    private final IdentityHashMap<Sorted<String, String>, Tuning> tunings = new IdentityHashMap<>();
+    private final IdentityHashMap<Sorted<String, String>, TopicTuning> tunings = new IdentityHashMap<>();
 
     public Configs(NodeSettings node) {
         this.nodeId = node.nodeId();
@@ -53,7 +51,7 @@ public final class Configs implements Tuning.Source {
     }
 
     @Override
-    public Tuning of(String topic, ClusterImage image) {
+    public TopicTuning of(String topic, ClusterImage image) {
         ConfigLayers now = layers(image);
         Sorted<String, String> overrides = image.config(ConfigResource.topic(topic));
         // Every change of a topic's configs makes a new map: old ones must not pile up for ever.
@@ -61,15 +59,15 @@ public final class Configs implements Tuning.Source {
         return tunings.computeIfAbsent(overrides, own -> tuning(now, own.toMap()));
     }
 
-    private static Tuning tuning(ConfigLayers layers, Map<String, String> overrides) {
+    private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {
         Settings topic = TopicConfigs.effective(layers, overrides);
-        return new Tuning(TopicConfigs.log(topic), rules(topic), topic.get(TopicSettings.MIN_INSYNC_REPLICAS),
+        return new TopicTuning(TopicConfigs.log(topic), rules(topic), topic.get(TopicSettings.MIN_INSYNC_REPLICAS),
                 throttled(topic, TopicSettings.LEADER_REPLICATION_THROTTLED_REPLICAS),
                 throttled(topic, TopicSettings.FOLLOWER_REPLICATION_THROTTLED_REPLICAS));
     }
 
-    private static Throttled throttled(Settings topic, Setting<List<String>> replicas) {
-        return Throttled.of(topic.find(replicas).orElse(List.of()));
+    private static ThrottledSet throttled(Settings topic, Setting<List<String>> replicas) {
+        return ThrottledSet.of(topic.find(replicas).orElse(List.of()));
     }
 
     /// One of [ReplicationSettings#THROTTLES] as it holds under `image`.

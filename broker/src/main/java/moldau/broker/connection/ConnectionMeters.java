@@ -31,26 +31,26 @@ final class ConnectionMeters {
         return Metric.gauge("kafka.network", "RequestChannel", name, help);
     }
 
-    private OfListener of(Conversation it) {
+    private OfListener of(ClientConnection it) {
         return byListener.computeIfAbsent(it.door().name(), _ -> new OfListener());
     }
 
-    void came(Conversation it) {
+    void came(ClientConnection it) {
         of(it).came++;
     }
 
-    void went(Conversation it) {
+    void went(ClientConnection it) {
         of(it).went++;
     }
 
     /// @param open the connections there are
     /// @param loop its number
-    ConnectionFigures figures(Iterable<Conversation> open, int loop) {
+    ConnectionFigures figures(Iterable<ClientConnection> open, int loop) {
         List<Row> rows = new ArrayList<>();
         byListener.forEach((listener, of) -> rows.add(new Row(listener, of.came, of.went)));
         int held = 0;
         int leaving = 0;
-        for (Conversation each : open) {
+        for (ClientConnection each : open) {
             if (each.isHeldBack()) held++;
             leaving += each.leavingCount();
         }

@@ -11,7 +11,7 @@ import moldau.wire.message.Api;
 /// The body lies in the frame, which is borrowed until the handler returns. A handler that needs it
 /// longer decodes it first, or copies it.
 public final class Request {
-    private final Conversation conversation;
+    private final ClientConnection conversation;
     private final Api api;
     private final short version;
     private final int correlationId;
@@ -24,13 +24,13 @@ public final class Request {
     private boolean byFollower;
 
     Request(
-            Conversation conversation, Api api, short version, int correlationId, String clientId,
+            ClientConnection conversation, Api api, short version, int correlationId, String clientId,
             ByteBuffer body, long arrivedNanos) {
         this(conversation, api, version, correlationId, clientId, body, arrivedNanos, null);
     }
 
     private Request(
-            Conversation conversation, Api api, short version, int correlationId, String clientId,
+            ClientConnection conversation, Api api, short version, int correlationId, String clientId,
             ByteBuffer body, long arrivedNanos, Asker passedOn) {
         this.conversation = conversation;
         this.api = api;
@@ -135,12 +135,12 @@ public final class Request {
     }
 
     /// The listener the client came in by.
-    public Door door() {
+    public BoundListener door() {
         return conversation.door();
     }
 
     /// What lives as long as the connection.
-    public Conversation conversation() {
+    public ClientConnection conversation() {
         return conversation;
     }
 }

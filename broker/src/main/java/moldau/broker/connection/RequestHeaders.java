@@ -17,14 +17,14 @@ import moldau.wire.message.Api;
 final class RequestHeaders {
     private RequestHeaders() {}
 
-    static Request read(Conversation from, ByteBuffer frame, long nowNanos) {
+    static Request read(ClientConnection from, ByteBuffer frame, long nowNanos) {
         var in = new WireReader(frame);
         short key = in.int16();
         short version = in.int16();
         int correlationId = in.int32();
         if (!Api.isKnown(key)) throw new Malformed("unknown api key " + key);
         Api api = Api.of(key);
-        Door door = from.door();
+        BoundListener door = from.door();
         boolean offered = door.controller() ? api.onController() : api.onBroker();
         if (!offered) throw new Malformed(api + " is not offered on listener " + door.name());
         boolean known = api.supports(version);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.base.Task;
-import moldau.broker.partition.Holdings;
 import moldau.broker.partition.Shards;
+import moldau.broker.storage.AssignedPartitions;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
@@ -17,7 +17,7 @@ import moldau.wire.record.MetadataRecord;
 public final class ClusterFeed {
     private final Loop loop;
     private final Shards shards;
-    private final Holdings[] holdings;
+    private final AssignedPartitions[] holdings;
     private final ClusterFold fold = new ClusterFold(ClusterImage.EMPTY);
     private final ElectionMeters elections = new ElectionMeters();
     private final int[] appliedBy;
@@ -37,16 +37,16 @@ public final class ClusterFeed {
 
     /// Of a node that holds no partitions: only the image is kept.
     public static ClusterFeed ofController(Loop loop) {
-        return new ClusterFeed(loop, null, new Holdings[0]);
+        return new ClusterFeed(loop, null, new AssignedPartitions[0]);
     }
 
     /// @param holdings one for each shard
-    public ClusterFeed(Loop loop, Shards shards, Holdings[] holdings) {
+    public ClusterFeed(Loop loop, Shards shards, AssignedPartitions[] holdings) {
         this.loop = loop;
         this.shards = shards;
         this.holdings = holdings;
         this.appliedBy = new int[holdings.length];
-        for (Holdings _ : holdings) untold.add(new ArrayDeque<>(2));
+        for (AssignedPartitions _ : holdings) untold.add(new ArrayDeque<>(2));
     }
 
     /// A snapshot was loaded: what it holds replaces everything.
@@ -88,7 +88,7 @@ public final class ClusterFeed {
         }
         for (int i = 0; i < holdings.length; i++) {
             int index = i;
-            Holdings of = holdings[i];
+            AssignedPartitions of = holdings[i];
             untold.get(i).add(() -> of.apply(delta, offset, () -> report(index, sequence)));
             tell(i);
         }

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.broker.partition.Component;
-import moldau.broker.partition.Directory;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.broker.storage.DataDirectory;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
@@ -46,13 +46,13 @@ public final class DirectoryReports implements Component {
 
     /// @param brokerEpoch -1 until this broker is registered
     public DirectoryReports(
-            int nodeId, Shard shard, List<Directory> directories, ControllerChannel controller,
+            int nodeId, Shard shard, List<DataDirectory> directories, ControllerChannel controller,
             LongSupplier brokerEpoch) {
         this.nodeId = nodeId;
         this.shard = shard;
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
-        for (Directory each : directories) this.directories.put(each.disk().dir(), each.id());
+        for (DataDirectory each : directories) this.directories.put(each.disk().dir(), each.id());
     }
 
     /// The shard has carried out a change of the metadata.

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import moldau.broker.partition.Partition;
 import moldau.state.Decision;
 import moldau.state.Machine;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 
@@ -64,7 +64,7 @@ final class Coordinators<R, M extends Machine<R>> {
     }
 
     /// Asks the machine of a partition; the reply comes on this shard's loop.
-    <A> void ask(int partition, Reply<A> reply, Function<M, Function<Owed<A>, Decision<R, A>>> question) {
+    <A> void ask(int partition, Reply<A> reply, Function<M, Function<PendingReply<A>, Decision<R, A>>> question) {
         Hosted<R, M> hosted = byPartition.get(partition);
         if (hosted == null) reply.refused(Refusal.NOT_LEADER);
         else hosted.ask(reply, question);

@@ -3,12 +3,11 @@ package moldau.broker.coordinator;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import moldau.base.Random;
-import moldau.broker.api.InternalTopics;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.Decision;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Transaction;
@@ -30,7 +29,7 @@ public final class GroupCoordinators implements Component {
     /// Asks one coordinator.
     public interface Question<A> {
         Decision<GroupRecord, A> ask(
-                GroupCoordinator coordinator, Caller caller, Owed<A> owed);
+                GroupCoordinator coordinator, Caller caller, PendingReply<A> owed);
     }
 
     /// Who asks, as the connection knows them.
@@ -44,7 +43,7 @@ public final class GroupCoordinators implements Component {
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
-        this.coordinators = new Coordinators<>(InternalTopics.OFFSETS, FORMAT, () -> {
+        this.coordinators = new Coordinators<>(CoordinatorTopics.OFFSETS, FORMAT, () -> {
             var machine = new GroupCoordinator(limits, consumerLimits, topics, random);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;

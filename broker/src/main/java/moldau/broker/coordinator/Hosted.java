@@ -7,7 +7,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.Decision;
 import moldau.state.Machine;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Runtime;
@@ -105,7 +105,7 @@ final class Hosted<R, M extends Machine<R>> {
     }
 
     /// Asks the machine; the reply comes on this loop.
-    <A> void ask(Reply<A> reply, Function<M, Function<Owed<A>, Decision<R, A>>> question) {
+    <A> void ask(Reply<A> reply, Function<M, Function<PendingReply<A>, Decision<R, A>>> question) {
         runtime.ask(shard.clock().nowMs(), reply, question.apply(machine));
         setTimer();
     }

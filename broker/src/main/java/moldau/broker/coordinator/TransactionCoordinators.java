@@ -3,7 +3,6 @@ package moldau.broker.coordinator;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import moldau.broker.api.InternalTopics;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -29,7 +28,7 @@ public final class TransactionCoordinators implements Component {
 
     private final Shard shard;
     private final ProducerIds producerIds;
-    private final Announcements announcements;
+    private final MarkerSender announcements;
     private final Coordinators<TransactionRecord, TransactionCoordinator> coordinators;
 
     /// Asks one coordinator.
@@ -42,12 +41,12 @@ public final class TransactionCoordinators implements Component {
 
     /// @param teller who brings markers to the leaders of partitions
     public TransactionCoordinators(
-            Shard shard, TransactionLimits limits, ProducerIds producerIds, Announcements.Teller teller,
+            Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Teller teller,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         this.producerIds = producerIds;
-        this.announcements = new Announcements(shard, teller);
-        this.coordinators = new Coordinators<>(InternalTopics.TRANSACTIONS, new Format(shard), () -> {
+        this.announcements = new MarkerSender(shard, teller);
+        this.coordinators = new Coordinators<>(CoordinatorTopics.TRANSACTIONS, new Format(shard), () -> {
             var machine = new TransactionCoordinator(limits);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;

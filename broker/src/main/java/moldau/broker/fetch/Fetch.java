@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Random;
-import moldau.broker.api.Handler;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.fetch.FetchSession.Key;
@@ -19,7 +18,7 @@ import moldau.wire.message.FetchRequest;
 
 /// Reads record batches for consumers and followers (behaviours 84-100): resolves the session,
 /// lets [Reading] read and wait, answers what is news.
-public final class Fetch implements Handler {
+public final class Fetch {
     private static final int TOPIC_IDS = 13;
     private static final int FOLLOWER_READS = 11;
     private static final byte READ_COMMITTED = 1;
@@ -48,7 +47,7 @@ public final class Fetch implements Handler {
         }
     }
 
-    @Override
+    /// Called on the connection's loop; the request's body is borrowed for the call.
     public void handle(Request request, Responder responder) {
         var in = new WireReader(request.body());
         FetchRequest body = FetchRequest.read(in, request.version());

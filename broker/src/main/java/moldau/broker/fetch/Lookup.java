@@ -1,7 +1,7 @@
 package moldau.broker.fetch;
 
 import java.util.List;
-import moldau.broker.api.Leadership;
+import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.EpochEnd;
@@ -39,7 +39,7 @@ final class Lookup {
             missing(shard, asked);
             return;
         }
-        asked.error = Leadership.check(
+        asked.error = LeaderCheck.check(
                 partition, asked.currentLeaderEpoch, terms.reader().mayAskFollowers());
         if (asked.error != Errors.NONE) {
             if (!partition.isGone()) hint(shard, asked);
@@ -129,7 +129,7 @@ final class Lookup {
                     ? Errors.UNKNOWN_TOPIC_OR_PARTITION
                     : Errors.UNKNOWN_TOPIC_ID;
         } else {
-            asked.error = Leadership.absent(shard, topic, asked.partition);
+            asked.error = LeaderCheck.absent(shard, topic, asked.partition);
             if (asked.error == Errors.NOT_LEADER_OR_FOLLOWER) hint(shard, asked);
         }
     }

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Names that Kafka's operators know are kept as loggers, and pass their level on to the part of
 /// ours that does the same.
 public final class LogLevels {
+    private static final String BROKER = "moldau.broker.";
     private static final String ROOT = "root";
     private static final List<String> LEVELS =
             List.of("DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN");
@@ -24,22 +25,22 @@ public final class LogLevels {
     /// Our part by Kafka's name.
     private static final Map<String, String> PARTS = Map.ofEntries(
             Map.entry("kafka", "moldau"),
-            Map.entry("kafka.server.KafkaApis", "moldau.broker.api"),
-            Map.entry("kafka.server.ReplicaManager", "moldau.broker.partition"),
-            Map.entry("kafka.cluster.Replica", "moldau.broker.partition"),
-            Map.entry("kafka.cluster.Partition", "moldau.broker.partition"),
-            Map.entry("kafka.network.RequestChannel$", "moldau.broker.connection"),
-            Map.entry("kafka.network.SocketServer", "moldau.broker.connection"),
-            Map.entry("kafka.request.logger", "moldau.broker.connection"),
+            Map.entry("kafka.server.KafkaApis", BROKER + "api"),
+            Map.entry("kafka.server.ReplicaManager", BROKER + "partition"),
+            Map.entry("kafka.cluster.Replica", BROKER + "partition"),
+            Map.entry("kafka.cluster.Partition", BROKER + "partition"),
+            Map.entry("kafka.network.RequestChannel$", BROKER + "connection"),
+            Map.entry("kafka.network.SocketServer", BROKER + "connection"),
+            Map.entry("kafka.request.logger", BROKER + "connection"),
             Map.entry("kafka.log.LogCleaner", "moldau.log"),
             Map.entry("kafka.log.LogManager", "moldau.log"),
             Map.entry("kafka.log.UnifiedLog", "moldau.log"),
-            Map.entry("kafka.server.ControllerServer", "moldau.broker.controller"),
-            Map.entry("kafka.controller", "moldau.broker.controller"),
-            Map.entry("state.change.logger", "moldau.broker.controller"),
-            Map.entry("kafka.coordinator.group", "moldau.broker.coordinator"),
-            Map.entry("kafka.server.KafkaRaftServer", "moldau.broker.Node"),
-            Map.entry("kafka.authorizer.logger", "moldau.broker.security"));
+            Map.entry("kafka.server.ControllerServer", BROKER + "controller"),
+            Map.entry("kafka.controller", BROKER + "controller"),
+            Map.entry("state.change.logger", BROKER + "controller"),
+            Map.entry("kafka.coordinator.group", BROKER + "coordinator"),
+            Map.entry("kafka.server.KafkaRaftServer", BROKER + "Node"),
+            Map.entry("kafka.authorizer.logger", BROKER + "security"));
 
     private final LoggerContext context;
 

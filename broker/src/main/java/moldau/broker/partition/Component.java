@@ -6,21 +6,19 @@ import moldau.state.cluster.ClusterDelta;
 /// shard's partitions: a coordinator, the fetchers, the upkeep. All on the shard's loop.
 ///
 /// A component says what concerns it and leaves the rest.
-public interface Component extends Holdings.Listener {
+public interface Component {
     /// The broker runs.
     default void start() {}
 
     /// We lead a partition from now on.
-    @Override
     default void leads(Partition partition) {}
 
-    @Override
     default void leadsNoMore(Partition partition) {}
 
-    @Override
+    /// Follows another leader or in another epoch, or nobody: [Partition#following] tells.
     default void follows(Partition partition) {}
 
-    @Override
+    /// All of a change is in force on this shard, and the shard's image is the one after it.
     default void applied(ClusterDelta delta) {}
 
     /// Begins nothing any more; the logs are closed next.

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Task;
+import moldau.broker.config.TopicTuning;
 import moldau.log.Appended;
 import moldau.log.Log;
 import moldau.log.Origin;
@@ -51,14 +52,14 @@ public final class Partition {
     /// None while it is here.
     private short goneError = Errors.NONE;
     /// To another directory; null for none.
-    private Move move;
+    private FutureReplica move;
 
     /// Told of every move of the high watermark: the coordinator that lives on this partition.
     public interface CommitListener {
         void committed(long highWatermark);
     }
 
-    Partition(TopicPartition name, Uuid topicId, LogDir directory, Log log, Rules rules, Shard shard) {
+    public Partition(TopicPartition name, Uuid topicId, LogDir directory, Log log, Rules rules, Shard shard) {
         this.name = name;
         this.topicId = topicId;
         this.directory = directory;
@@ -82,29 +83,29 @@ public final class Partition {
 
     /// Where the controller is to know this replica: where it lies, or will lie in a moment.
     public LogDir toldDirectory() {
-        return move != null && move.told ? move.target.disk().dir() : directory;
+        return move != null && move.isTold() ? move.logDir() : directory;
     }
 
     /// The copy that is made in another directory; null if there is none.
     public Log copy() {
-        return move == null ? null : move.copy;
+        return move == null ? null : move.log();
     }
 
     /// Where [#copy] is.
     public LogDir copyDirectory() {
-        return move.target.disk().dir();
+        return move.logDir();
     }
 
-    Move move() {
+    public FutureReplica move() {
         return move;
     }
 
-    void move(Move move) {
+    public void move(FutureReplica move) {
         this.move = move;
     }
 
     /// The copy has taken the log's place.
-    void moved(Log copy, LogDir directory) {
+    public void moved(Log copy, LogDir directory) {
         this.log = copy;
         this.directory = directory;
     }
@@ -125,7 +126,7 @@ public final class Partition {
     /// The topic's settings are these, or changed.
     ///
     /// @param broker this one
-    void tune(Tuning of, int broker) {
+    public void tune(TopicTuning of, int broker) {
         rules = of.rules();
         log.settings(of.log());
         if (copy() != null) copy().settings(of.log());
@@ -178,7 +179,7 @@ public final class Partition {
     }
 
     /// Takes over as leader. The epoch is noted at the log's end before anything is appended (I3).
-    void lead(Leading next) {
+    public void lead(Leading next) {
         boolean newEpoch = leading == null || leading.epoch() != next.epoch();
         following = null;
         onSynced = null;
@@ -192,7 +193,7 @@ public final class Partition {
     }
 
     /// The same leadership, other replicas.
-    void replicas(Replicas replicas, long nowMs) {
+    public void replicas(Replicas replicas, long nowMs) {
         int before = leading.replicas().isr().length;
         if (leading.replicas(replicas, nowMs)) inSyncChanged();
         shard.traffic().inSyncChanged(before, replicas.isr().length);
@@ -205,7 +206,7 @@ public final class Partition {
     }
 
     /// Leads no more: those who wait learn it.
-    void stopLeading() {
+    public void stopLeading() {
         if (leading == null) return;
         leading = null;
         waiters.fail(Errors.NOT_LEADER_OR_FOLLOWER);
@@ -216,7 +217,7 @@ public final class Partition {
     /// Follows in a new epoch; not while we lead.
     ///
     /// @param next null: there is nobody to follow
-    void follow(Following next, int epoch) {
+    public void follow(Following next, int epoch) {
         assert leading == null : name;
         following = next;
         onSynced = null;
@@ -235,7 +236,7 @@ public final class Partition {
     /// Deleted, or its directory is offline.
     ///
     /// @param error for whoever waits, and whoever asks from now on
-    void leave(short error) {
+    public void leave(short error) {
         goneError = error;
         leading = null;
         following = null;
@@ -314,7 +315,7 @@ public final class Partition {
         gathered = false;
         boolean written = log.write();
         if (isGone()) return written;
-        if (move != null) shard.moves().written(move);
+        if (move != null) move.written();
         shard.witness().saw("appended", this, log.endOffset(), epoch);
         if (leading != null && leading.appended(log.endOffset())) moved();
         syncing.appended();
@@ -342,7 +343,7 @@ public final class Partition {
 
     /// All before `offset` is on the platter.
     void synced(long offset) {
-        if (move != null) shard.moves().synced(move);
+        if (move != null) move.synced();
         if (leading != null && leading.synced(Math.min(offset, log.endOffset()))) {
             moved();
             watchers.news();
@@ -410,7 +411,7 @@ public final class Partition {
         watchers.news();
     }
 
-    Syncing syncing() {
+    public Syncing syncing() {
         return syncing;
     }
 

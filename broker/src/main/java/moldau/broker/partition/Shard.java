@@ -39,12 +39,20 @@ public final class Shard {
     private ClusterImage image = ClusterImage.EMPTY;
     private long imageEnd;
     private Joins joins = (_, _) -> {};
-    private Moves moves;
-    private Scrubbing scrubbing;
+    private Suspicions scrubbing;
 
     /// Hears of followers that have all that is committed and are not counted as in sync.
     public interface Joins {
         void ready(Partition partition, int follower);
+    }
+
+    /// Hears of what readers stumble on, and looks whether the log has rotted there.
+    public interface Suspicions {
+        /// @return the error that the reader of `offset` gets
+        short suspect(Partition partition, long offset);
+
+        /// Something that reads all of a log could not go on.
+        void noticed(Partition partition, DiskFault fault);
     }
 
     /// Hears that all appends gathered so far were written, or refused for want of space.
@@ -55,7 +63,7 @@ public final class Shard {
     private record Unreadable(Uuid topicId, int index) {}
 
     /// Hears of partitions that were asked for and are not here.
-    interface Absent {
+    public interface Absent {
         void asked(Uuid topicId, int index);
     }
 
@@ -110,7 +118,7 @@ public final class Shard {
         else if (!loop.post(task)) refused.run();
     }
 
-    long wallMs() {
+    public long wallMs() {
         return clock.wallMs();
     }
 
@@ -128,23 +136,13 @@ public final class Shard {
         this.joins = joins;
     }
 
-    /// As [#moves(Moves)].
-    public Moves moves() {
-        return moves;
-    }
-
-    /// Who moves replicas between directories; before anything is opened.
-    public void moves(Moves moves) {
-        this.moves = moves;
-    }
-
-    /// As [#scrubbing(Scrubbing)].
-    public Scrubbing scrubbing() {
+    /// As [#scrubbing(Suspicions)].
+    public Suspicions scrubbing() {
         return scrubbing;
     }
 
     /// Who looks for rot; before anything is read.
-    public void scrubbing(Scrubbing scrubbing) {
+    public void scrubbing(Suspicions scrubbing) {
         this.scrubbing = scrubbing;
     }
 
@@ -153,7 +151,7 @@ public final class Shard {
         return imageEnd;
     }
 
-    void image(ClusterImage image, long imageEnd) {
+    public void image(ClusterImage image, long imageEnd) {
         this.image = image;
         this.imageEnd = imageEnd;
     }
@@ -174,7 +172,7 @@ public final class Shard {
     }
 
     /// As [#partition(Uuid, int)], without telling anybody.
-    Partition held(Uuid topicId, int index) {
+    public Partition held(Uuid topicId, int index) {
         return at(byId.get(topicId), index);
     }
 
@@ -183,16 +181,16 @@ public final class Shard {
         return unreadable.contains(new Unreadable(topicId, index));
     }
 
-    void unreadable(Uuid topicId, int index) {
+    public void unreadable(Uuid topicId, int index) {
         unreadable.add(new Unreadable(topicId, index));
     }
 
     /// It was opened, or belongs here no more.
-    void readable(Uuid topicId, int index) {
+    public void readable(Uuid topicId, int index) {
         if (!unreadable.isEmpty()) unreadable.remove(new Unreadable(topicId, index));
     }
 
-    void whenAbsent(Absent absent) {
+    public void whenAbsent(Absent absent) {
         this.absent = absent;
     }
 
@@ -209,7 +207,7 @@ public final class Shard {
         return all;
     }
 
-    void add(Partition partition) {
+    public void add(Partition partition) {
         TopicPartition name = partition.name();
         Partition[] grown = put(byId.get(partition.topicId()), name.partition(), partition);
         byName.put(name.topic(), grown);
@@ -226,7 +224,7 @@ public final class Shard {
         return grown;
     }
 
-    void remove(Partition partition) {
+    public void remove(Partition partition) {
         Partition[] of = byId.get(partition.topicId());
         if (of == null || at(of, partition.name().partition()) != partition) return;
         of[partition.name().partition()] = null;
@@ -287,7 +285,7 @@ public final class Shard {
         broken(partition.directory(), failure);
     }
 
-    void broken(LogDir directory, RuntimeException failure) {
+    public void broken(LogDir directory, RuntimeException failure) {
         if (!(failure instanceof DiskFault)) throw failure;
         brokenDirectories.accept(directory, failure);
     }

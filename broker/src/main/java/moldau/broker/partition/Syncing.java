@@ -11,7 +11,7 @@ import moldau.log.LogSettings;
 /// Group commit of one partition: at most one fsync is under way; all that is appended meanwhile is
 /// served by the next one. Under `moldau.durability=replicated` it syncs only as `flush.messages`
 /// and `flush.ms` ask.
-final class Syncing {
+public final class Syncing {
     private final Partition partition;
     private final Shard shard;
     private boolean underWay;
@@ -36,13 +36,13 @@ final class Syncing {
     }
 
     /// Syncs what is not on the platter, whatever the settings say.
-    void now() {
+    public void now() {
         wanted = true;
         if (!underWay) start();
     }
 
     /// Runs `task` as soon as no sync is under way, before the next one: files may be renamed then.
-    void whenIdle(Task task) {
+    public void whenIdle(Task task) {
         if (underWay) idle.add(task);
         else task.run();
     }
@@ -85,19 +85,19 @@ final class Syncing {
 
     /// The other log of a move, which is synced along.
     private static final class Twin {
-        private final Move move;
+        private final FutureReplica move;
         private final Flush flush;
         private DiskFault failure;
 
-        private Twin(Move move, Flush flush) {
+        private Twin(FutureReplica move, Flush flush) {
             this.move = move;
             this.flush = flush;
         }
 
         /// @return null if there is nothing to sync
-        static Twin of(Move move) {
+        static Twin of(FutureReplica move) {
             if (move == null || !move.isTwin()) return null;
-            Flush flush = move.copy.flush();
+            Flush flush = move.log().flush();
             return flush == null ? null : new Twin(move, flush);
         }
 
@@ -112,8 +112,8 @@ final class Syncing {
 
         void done(Partition partition, Shard shard) {
             if (partition.move() != move) return;
-            if (failure == null) move.copy.flushed(flush, shard.wallMs());
-            else shard.moves().unsynced(move, failure);
+            if (failure == null) move.log().flushed(flush, shard.wallMs());
+            else move.unsynced(failure);
         }
     }
 }

@@ -5,10 +5,8 @@
 /// together by [Shard#writeGathered]; only then is anything answered. Under `moldau.durability=fsync`
 /// the high watermark follows [Syncing], one fsync for all that arrived during the one before.
 ///
-/// [Moves] brings replicas to other log directories: [Copying] fills a copy of the log, [Handover] gives
-/// it the log's place; a [Move] is one of them.
-///
-/// [Scrubbing] reads all logs now and then, to find what has rotted on the disk.
+/// Where logs lie and how they are opened is in `storage`, what is done to them by the clock in `upkeep`; both
+/// build on this package, and hear of partitions as a [Component].
 ///
 /// Cost of an append: no copy, no allocation but the waiter of an `acks=all` request; one write a
 /// turn and partition.

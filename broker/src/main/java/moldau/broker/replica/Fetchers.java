@@ -6,10 +6,9 @@ import java.util.function.LongSupplier;
 import moldau.base.Endpoint;
 import moldau.base.Network;
 import moldau.broker.partition.Component;
-import moldau.broker.partition.Holdings;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.broker.remote.Peers;
+import moldau.broker.storage.AssignedPartitions;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.conversation.Link;
@@ -19,7 +18,7 @@ import moldau.wire.conversation.Link;
 public final class Fetchers implements Component {
     private final Self self;
     private final Shard shard;
-    private final Holdings holdings;
+    private final AssignedPartitions holdings;
     private final CopyRules rules;
     private final Link.Way way;
     private final IntSupplier perLeader;
@@ -34,7 +33,7 @@ public final class Fetchers implements Component {
     public record Self(int id, LongSupplier epoch, String listener, Network network) {}
 
     /// @param perLeader fetchers of this shard for one leader now, as configured
-    public Fetchers(Self self, Shard shard, Holdings holdings, CopyRules rules, IntSupplier perLeader) {
+    public Fetchers(Self self, Shard shard, AssignedPartitions holdings, CopyRules rules, IntSupplier perLeader) {
         this.self = self;
         this.shard = shard;
         this.holdings = holdings;
@@ -104,7 +103,7 @@ public final class Fetchers implements Component {
         return shard;
     }
 
-    Holdings holdings() {
+    AssignedPartitions holdings() {
         return holdings;
     }
 

@@ -8,10 +8,10 @@ import java.util.Set;
 import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
-import moldau.broker.partition.Scrubbing;
 import moldau.broker.partition.Shard;
 import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
+import moldau.broker.upkeep.Scrubber;
 import moldau.log.Damage;
 import moldau.log.Log;
 import moldau.log.Mend;
@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /// Mends logs with what other replicas have: reads it from the leader, or from a follower, as a consumer
 /// does, sees whether it fits, and writes it where it belongs. What was compacted may differ there, and does
 /// not fit then. Records that were deleted are asked of nobody: an empty batch takes their place. Each replica
-/// is asked a few times; the next round of [Scrubbing] tries again. On the shard's loop.
-public final class Mending implements Scrubbing.Remedy {
+/// is asked a few times; the next round of [Scrubber] tries again. On the shard's loop.
+public final class Mending implements Scrubber.Remedy {
     private static final Logger LOG = LoggerFactory.getLogger(Mending.class);
     /// What is damaged in one piece is a sector, a page, perhaps an extent.
     private static final int BYTES_MAX = 16 << 20;

@@ -13,11 +13,11 @@ public final class Guards {
 
     private final World world;
     private final ListenerNetworks networks;
-    private final Entrances entrances;
+    private final Authentications entrances;
     private Supplier<Settings> now;
     private boolean isWatching;
 
-    private Guards(World world, ListenerNetworks networks, Entrances entrances) {
+    private Guards(World world, ListenerNetworks networks, Authentications entrances) {
         this.world = world;
         this.networks = networks;
         this.entrances = entrances;
@@ -27,7 +27,7 @@ public final class Guards {
     ///
     /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
     public static Guards of(World world, NodeSettings node) {
-        return new Guards(world, new ListenerNetworks(world, node), new Entrances(world, node));
+        return new Guards(world, new ListenerNetworks(world, node), new Authentications(world, node));
     }
 
     /// Looks from now on whether keys were exchanged. On the controller's loop.
@@ -73,7 +73,7 @@ public final class Guards {
         return networks;
     }
 
-    public Entrances entrances() {
+    public Authentications entrances() {
         return entrances;
     }
 }

@@ -68,7 +68,7 @@ public final class ListenerNetworks {
         try {
             Settings own = ListenerSettings.of(settings, listener);
             return new SaslNetwork(network, world, Credentials.of(
-                    world, own, mechanism, Entrances.jaas(world, own, listener, mechanism)));
+                    world, own, mechanism, Authentications.jaas(world, own, listener, mechanism)));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("This node cannot log in at the listener " + listener + " of others: "
                     + e.getMessage());

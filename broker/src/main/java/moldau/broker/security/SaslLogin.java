@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import moldau.base.Printable;
 import moldau.base.Work;
 import moldau.base.fault.Malformed;
-import moldau.broker.connection.Conversation;
-import moldau.broker.connection.Entrance;
+import moldau.broker.connection.ClientConnection;
+import moldau.broker.connection.ListenerAuthentication;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.wire.Errors;
@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///
 /// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
-final class SaslLogin implements Entrance.Login {
+final class SaslLogin implements ListenerAuthentication.Login {
     private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
 
-    private final Conversation conversation;
+    private final ClientConnection conversation;
     private final Map<String, Supplier<Exchange>> mechanisms;
     private final Terms terms;
     private final Work work;
@@ -47,7 +47,7 @@ final class SaslLogin implements Entrance.Login {
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
-    SaslLogin(Conversation conversation, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work) {
+    SaslLogin(ClientConnection conversation, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work) {
         this.conversation = conversation;
         this.mechanisms = mechanisms;
         this.terms = terms;

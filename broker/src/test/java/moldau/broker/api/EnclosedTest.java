@@ -17,8 +17,8 @@ import moldau.base.sim.Weather;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
 import moldau.broker.connection.Asker;
-import moldau.broker.connection.Conversations;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
+import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
@@ -73,9 +73,9 @@ class EnclosedTest {
             public void borrowEnds() {}
         };
         var admission = Admission.free(server.clock());
-        var all = new Conversations(loop(server), server.clock(), Limits.DEFAULT, admission, apis, (_, _) -> {});
+        var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, apis, (_, _) -> {});
         loop(server).post(all::start);
-        var door = new Door("CONTROLLER", at, true);
+        var door = new BoundListener("CONTROLLER", at, true);
         server.network().listen(at, new Loop[] {loop(server)}, peer ->
                 admission.enters(door.name(), peer) ? all.welcome(door, peer) : null);
     }

@@ -10,15 +10,17 @@ import moldau.base.Task;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
-import moldau.broker.partition.Holdings;
-import moldau.broker.partition.Incarnation;
-import moldau.broker.partition.LogDirs;
-import moldau.broker.partition.Opener;
+import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.BrokerIncarnation;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.LogMoves;
+import moldau.broker.storage.LogOpener;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Uuid;
 import moldau.wire.record.TopicRecord;
@@ -33,7 +35,7 @@ class ClusterFeedTest {
     private final List<List<Integer>> seen = new ArrayList<>();
     private int told;
 
-    private final class Ear implements Holdings.Listener {
+    private final class Ear implements Component {
         private final List<Integer> topics = new ArrayList<>();
 
         Ear() {
@@ -71,14 +73,15 @@ class ClusterFeedTest {
         var universe = new Universe(seed, Weather.CALM.withRefusedPosts(400_000));
         SimWorld world = universe.host("broker").boot(SHARDS + 1);
         Loop loop = world.loops().data(SHARDS);
-        var opener = new Opener(new LogDirs(List.of(), List.of(), List.of()), 1, (_, _) -> {});
+        var opener = new LogOpener(new DataDirectories(List.of(), List.of(), List.of()), 1, (_, _) -> {});
         var shards = new Shard[SHARDS];
-        var holdings = new Holdings[SHARDS];
+        var holdings = new AssignedPartitions[SHARDS];
         var all = new Shards(shards);
         for (int i = 0; i < SHARDS; i++) {
             shards[i] = new Shard(world.loops().data(i), world.clock(), world.work(), world.witness(),
                     Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, _) -> {});
-            holdings[i] = new Holdings(new Incarnation(1, () -> 1), shards[i], all, opener, (_, _) -> null, new Ear());
+            holdings[i] = new AssignedPartitions(new BrokerIncarnation(1, () -> 1), shards[i], all, opener,
+                    new LogMoves(1, shards[i], opener, world.random()), (_, _) -> null, new Ear());
         }
         var feed = new ClusterFeed(loop, all, holdings);
 

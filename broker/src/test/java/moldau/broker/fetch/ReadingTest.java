@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.base.sim.Weather;
-import moldau.broker.partition.Holdings;
 import moldau.broker.partition.TwoLoops;
+import moldau.broker.storage.AssignedPartitions;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +96,7 @@ class ReadingTest {
             assertEquals(0, broker.done);
 
             for (int i = 0; i < 2; i++) {
-                Holdings each = broker.holdings[i];
+                AssignedPartitions each = broker.holdings[i];
                 broker.at[i].loop().insist(() -> each.offline(DIR));
             }
 

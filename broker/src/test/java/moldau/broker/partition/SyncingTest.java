@@ -11,6 +11,14 @@ import moldau.base.Task;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.broker.config.ThrottledSet;
+import moldau.broker.config.TopicTuning;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.BrokerIncarnation;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LogMoves;
+import moldau.broker.storage.LogOpener;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
 import moldau.log.Origin;
@@ -50,7 +58,7 @@ class SyncingTest {
             Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> {
                 throw why;
             });
-    private final Holdings holdings;
+    private final AssignedPartitions holdings;
     private LogSettings settings = settings(LogSettings.Durability.FSYNC);
 
     private static LogSettings settings(LogSettings.Durability durability) {
@@ -60,14 +68,16 @@ class SyncingTest {
     SyncingTest() {
         Disk disk = world.disk(DIR);
         var logs = new Logs(disk);
-        var dirs = new LogDirs(List.of(DIR.path()), List.of(DIR),
-                List.of(Directory.of(DIR_ID, disk, logs, logs.takeInventory())));
-        var opener = new Opener(dirs, 16, (_, why) -> {
+        var dirs = new DataDirectories(List.of(DIR.path()), List.of(DIR),
+                List.of(DataDirectory.of(DIR_ID, disk, logs, logs.takeInventory())));
+        var opener = new LogOpener(dirs, 16, (_, why) -> {
             throw why;
         });
-        shard.moves(new Moves(BROKER, shard, opener, world.random()));
-        holdings = new Holdings(new Incarnation(BROKER, () -> 1), shard, new Shards(new Shard[] {shard}), opener,
-                (_, _) -> new Tuning(settings, Rules.DEFAULT, 1, Throttled.NONE, Throttled.NONE), new Deaf());
+        var moves = new LogMoves(BROKER, shard, opener, world.random());
+        holdings = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard,
+                new Shards(new Shard[] {shard}), opener, moves,
+                (_, _) -> new TopicTuning(settings, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE),
+                        new Components());
         metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(BROKER).withBrokerEpoch(1));
         metadata.apply(new TopicRecord(NAME.topic(), TOPIC));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import moldau.base.Clock;
+import moldau.broker.config.ThrottledSet;
 import org.junit.jupiter.api.Test;
 
 class ThrottleTest {
@@ -74,12 +75,12 @@ class ThrottleTest {
 
     @Test
     void aListNamesReplicasOrAllOfThem() {
-        Throttled some = Throttled.of(List.of("0:1", "12:3"));
+        ThrottledSet some = ThrottledSet.of(List.of("0:1", "12:3"));
 
         assertTrue(some.has(12, 3));
         assertFalse(some.has(1, 23));
         assertFalse(some.has(0, 3));
-        assertTrue(Throttled.of(List.of("*")).has(5, 6));
-        assertFalse(Throttled.NONE.has(0, 1));
+        assertTrue(ThrottledSet.of(List.of("*")).has(5, 6));
+        assertFalse(ThrottledSet.NONE.has(0, 1));
     }
 }

@@ -13,6 +13,14 @@ import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.broker.config.ThrottledSet;
+import moldau.broker.config.TopicTuning;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.BrokerIncarnation;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LogMoves;
+import moldau.broker.storage.LogOpener;
 import moldau.log.Log;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
@@ -45,7 +53,7 @@ public class TwoLoops {
     public final SimWorld world;
     public final Shard[] at = new Shard[2];
     public final Shards shards = new Shards(at);
-    public final Holdings[] holdings = new Holdings[2];
+    public final AssignedPartitions[] holdings = new AssignedPartitions[2];
     public final ClusterFold metadata = new ClusterFold(ClusterImage.EMPTY);
     /// Whether its directory may; else that is thrown.
     public boolean mayFail;
@@ -60,9 +68,9 @@ public class TwoLoops {
         disk.createDirectory(Path.ROOT);
         Log.create(disk, new TopicPartition("again", 0), BEFORE, LogSettings.DEFAULT, 1_000);
         var logs = new Logs(disk);
-        var dirs = new LogDirs(List.of("/a"), List.of(DIR),
-                List.of(Directory.of(DIR_ID, disk, logs, logs.takeInventory())));
-        var opener = new Opener(dirs, 16, (_, why) -> {
+        var dirs = new DataDirectories(List.of("/a"), List.of(DIR),
+                List.of(DataDirectory.of(DIR_ID, disk, logs, logs.takeInventory())));
+        var opener = new LogOpener(dirs, 16, (_, why) -> {
             throw why;
         });
         for (int i = 0; i < 2; i++) {
@@ -71,10 +79,11 @@ public class TwoLoops {
                         if (!mayFail) throw why;
                         failures++;
                     });
-            at[i].moves(new Moves(SELF, at[i], opener, world.random()));
-            holdings[i] = new Holdings(new Incarnation(SELF, () -> 1), at[i], shards, opener,
-                    (_, _) -> new Tuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, Throttled.NONE, Throttled.NONE),
-                    new Deaf());
+            var moves = new LogMoves(SELF, at[i], opener, world.random());
+            holdings[i] = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), at[i], shards, opener, moves,
+                    (_, _) -> new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE,
+                            ThrottledSet.NONE),
+                    new Components());
         }
         lead();
     }
@@ -97,7 +106,7 @@ public class TwoLoops {
     public void publish() {
         ClusterDelta delta = metadata.publish();
         for (int i = 0; i < 2; i++) {
-            Holdings each = holdings[i];
+            AssignedPartitions each = holdings[i];
             on(at[i].loop(), () -> each.apply(delta, 0, () -> {}));
         }
     }

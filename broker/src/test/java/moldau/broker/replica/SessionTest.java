@@ -10,20 +10,20 @@ import moldau.base.LogDir;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
-import moldau.broker.partition.Deaf;
-import moldau.broker.partition.Directory;
-import moldau.broker.partition.Holdings;
-import moldau.broker.partition.Incarnation;
-import moldau.broker.partition.LogDirs;
-import moldau.broker.partition.Moves;
-import moldau.broker.partition.Opener;
+import moldau.broker.config.ThrottledSet;
+import moldau.broker.config.TopicTuning;
+import moldau.broker.partition.Components;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
-import moldau.broker.partition.Throttled;
 import moldau.broker.partition.Throttles;
-import moldau.broker.partition.Tuning;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.broker.storage.BrokerIncarnation;
+import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LogMoves;
+import moldau.broker.storage.LogOpener;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
 import moldau.state.cluster.ClusterDelta;
@@ -57,19 +57,20 @@ class SessionTest {
     void followsTwoPartitions() {
         Disk disk = world.disk(DIR);
         var logs = new Logs(disk);
-        var dirs = new LogDirs(List.of("/a"), List.of(DIR),
-                List.of(Directory.of(new Uuid(1, 1), disk, logs, logs.takeInventory())));
-        var opener = new Opener(dirs, 16, (_, why) -> {
+        var dirs = new DataDirectories(List.of("/a"), List.of(DIR),
+                List.of(DataDirectory.of(new Uuid(1, 1), disk, logs, logs.takeInventory())));
+        var opener = new LogOpener(dirs, 16, (_, why) -> {
             throw why;
         });
         shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
                 Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> {
                     throw why;
                 });
-        shard.moves(new Moves(SELF, shard, opener, world.random()));
-        var holdings = new Holdings(new Incarnation(SELF, () -> 1), shard, new Shards(new Shard[] {shard}), opener,
-                (_, _) -> new Tuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, Throttled.NONE, Throttled.NONE),
-                new Deaf());
+        var moves = new LogMoves(SELF, shard, opener, world.random());
+        var holdings = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), shard,
+                new Shards(new Shard[] {shard}), opener, moves,
+                (_, _) -> new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE),
+                new Components());
         var metadata = new ClusterFold(ClusterImage.EMPTY);
         metadata.apply(new TopicRecord("orders", TOPIC));
         for (int i = 0; i < 2; i++) {

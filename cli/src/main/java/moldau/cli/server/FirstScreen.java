@@ -3,7 +3,7 @@ package moldau.cli.server;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import moldau.broker.Node;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.cli.Terminal;
 import moldau.cli.Version;
 
@@ -18,7 +18,7 @@ final class FirstScreen {
             Terminal terminal, Node node, NodeConsole console, Securing securing, boolean isDevelopment, long tookMs) {
         PrintStream out = terminal.out();
         String kafka = "";
-        for (Door each : node.doors()) {
+        for (BoundListener each : node.doors()) {
             if (kafka.isEmpty() && !each.controller()) kafka = each.bound().toString();
         }
         String more = kafka.endsWith(":9092") ? "" : " -b " + kafka;
@@ -28,7 +28,8 @@ final class FirstScreen {
         out.println("  Kafka  " + kafka);
         if (console.address() != null) out.println("  pages  " + console.address());
         if (securing != null) user(out, securing);
-        else if (!isDevelopment) out.println("  node   " + node.settings().nodeId() + ", settings in " + Joining.FOLDER);
+        else if (!isDevelopment) out.println("  node   " + node.settings().nodeId() + ", settings in "
+                + Joining.FOLDER);
         out.println("  ready in " + tookMs + " ms");
         out.println();
         if (!isDevelopment && securing == null) {

@@ -20,7 +20,7 @@ import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.client.config.AdminSettings;
 import moldau.console.api.Cluster;
 import moldau.wire.sasl.Credentials;
@@ -228,7 +228,7 @@ final class NodeClients {
     private String address(Listener listener, Node node, boolean bySocket) {
         String bound = "";
         int port = 0;
-        for (Door each : node.doors()) {
+        for (BoundListener each : node.doors()) {
             if (!each.name().equals(listener.name())) continue;
             bound = each.bound().toString();
             port = each.bound().port();

@@ -14,7 +14,7 @@ import moldau.broker.NodeRefused;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.DirectoryRefused;
@@ -152,7 +152,7 @@ public final class ServerStart {
 
     private static void remember(Node node) {
         StringBuilder listeners = new StringBuilder();
-        for (Door each : node.doors()) {
+        for (BoundListener each : node.doors()) {
             if (each.controller()) continue;
             if (!listeners.isEmpty()) listeners.append(',');
             listeners.append(each.name()).append("://").append(each.bound());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.connection.Door;
+import moldau.broker.connection.BoundListener;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.Exit;
@@ -73,7 +73,7 @@ public final class Training {
         try (var world = new OsWorld(OsWorld.Options.standard())) {
             Node node = Node.start(world, settings, "");
             var visit = new ArrayList<>(command);
-            for (Door each : node.doors()) if (!each.controller()) visit.add(each.bound().toString());
+            for (BoundListener each : node.doors()) if (!each.controller()) visit.add(each.bound().toString());
             int exit = new ProcessBuilder(visit).inheritIO().start().waitFor();
             node.stop();
             return exit;

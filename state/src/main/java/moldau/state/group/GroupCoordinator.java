@@ -7,7 +7,7 @@ import java.util.Set;
 import moldau.base.Random;
 import moldau.state.Decision;
 import moldau.state.Machine;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Transaction;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
@@ -102,14 +102,14 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     /// May be answered later: when the rebalance it belongs to ends.
     public Decision<GroupRecord, JoinGroupResponse> joinGroup(
-            Caller caller, JoinGroupRequest request, Owed<JoinGroupResponse> owed) {
+            Caller caller, JoinGroupRequest request, PendingReply<JoinGroupResponse> owed) {
         heard(caller);
         return joins.join(caller, request, owed);
     }
 
     /// May be answered later: when the leader's assignment is here.
     public Decision<GroupRecord, SyncGroupResponse> syncGroup(
-            Caller caller, SyncGroupRequest request, Owed<SyncGroupResponse> owed) {
+            Caller caller, SyncGroupRequest request, PendingReply<SyncGroupResponse> owed) {
         heard(caller);
         return sessions.sync(caller, request, owed);
     }

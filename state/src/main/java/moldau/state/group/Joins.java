@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.Random;
 import moldau.state.Decision;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.JoinGroupRequest;
@@ -43,7 +43,7 @@ final class Joins {
             JoinGroupRequest request,
             List<Member.Protocol> protocols,
             Member.Origin origin,
-            Owed<JoinGroupResponse> owed,
+            PendingReply<JoinGroupResponse> owed,
             Turn turn) {
 
         String memberId() {
@@ -64,7 +64,7 @@ final class Joins {
     }
 
     Decision<GroupRecord, JoinGroupResponse> join(
-            Caller caller, JoinGroupRequest request, Owed<JoinGroupResponse> owed) {
+            Caller caller, JoinGroupRequest request, PendingReply<JoinGroupResponse> owed) {
         int rebalanceTimeoutMs =
                 caller.version() == 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
         var origin = new Member.Origin(

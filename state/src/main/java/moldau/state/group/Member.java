@@ -3,7 +3,7 @@ package moldau.state.group;
 import java.util.Arrays;
 import java.util.List;
 import moldau.state.Machine;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.wire.message.JoinGroupResponse;
 import moldau.wire.message.SyncGroupResponse;
 
@@ -39,9 +39,9 @@ final class Member {
     private byte[] assignment = NOTHING;
 
     // The leader's alone, never logged.
-    private Owed<JoinGroupResponse> joining;
+    private PendingReply<JoinGroupResponse> joining;
     private int joiningVersion;
-    private Owed<SyncGroupResponse> syncing;
+    private PendingReply<SyncGroupResponse> syncing;
     private boolean fresh;
     private long sessionDeadlineMs = Machine.NEVER;
 
@@ -104,7 +104,7 @@ final class Member {
     }
 
     /// Parks the answer to its JoinGroup. It has to be taken before another is parked.
-    void parkJoin(Owed<JoinGroupResponse> owed, int version) {
+    void parkJoin(PendingReply<JoinGroupResponse> owed, int version) {
         assert joining == null : "joins twice";
         joining = owed;
         joiningVersion = version;
@@ -115,20 +115,20 @@ final class Member {
         return joiningVersion;
     }
 
-    Owed<JoinGroupResponse> takeJoin() {
-        Owed<JoinGroupResponse> taken = joining;
+    PendingReply<JoinGroupResponse> takeJoin() {
+        PendingReply<JoinGroupResponse> taken = joining;
         joining = null;
         return taken;
     }
 
-    void parkSync(Owed<SyncGroupResponse> owed) {
+    void parkSync(PendingReply<SyncGroupResponse> owed) {
         assert syncing == null : "syncs twice";
         syncing = owed;
         sessionDeadlineMs = Machine.NEVER;
     }
 
-    Owed<SyncGroupResponse> takeSync() {
-        Owed<SyncGroupResponse> taken = syncing;
+    PendingReply<SyncGroupResponse> takeSync() {
+        PendingReply<SyncGroupResponse> taken = syncing;
         syncing = null;
         return taken;
     }

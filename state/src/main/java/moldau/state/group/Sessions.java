@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.state.Decision;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.wire.Errors;
 import moldau.wire.message.HeartbeatRequest;
 import moldau.wire.message.HeartbeatResponse;
@@ -35,7 +35,7 @@ final class Sessions {
     }
 
     Decision<GroupRecord, SyncGroupResponse> sync(
-            Caller caller, SyncGroupRequest request, Owed<SyncGroupResponse> owed) {
+            Caller caller, SyncGroupRequest request, PendingReply<SyncGroupResponse> owed) {
         if (groups.get(request.groupId()) instanceof ConsumerGroup group) {
             return classicMembers.sync(group, caller, request);
         }
@@ -85,7 +85,7 @@ final class Sessions {
     }
 
     private static Decision<GroupRecord, SyncGroupResponse> park(
-            Member member, Owed<SyncGroupResponse> owed, Turn turn) {
+            Member member, PendingReply<SyncGroupResponse> owed, Turn turn) {
         member.parkSync(owed);
         return turn.decision(null);
     }

@@ -3,14 +3,14 @@ package moldau.state.group;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.state.Decision;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Transaction;
 
 /// What one request or tick brings about, gathered while the rules run.
 final class Turn {
     final long nowMs;
     final long wallMs;
-    private final List<Owed.Given<?>> given = new ArrayList<>();
+    private final List<PendingReply.Given<?>> given = new ArrayList<>();
     private final List<GroupRecord> records = new ArrayList<>();
 
     Turn(long nowMs, long wallMs) {
@@ -19,7 +19,7 @@ final class Turn {
     }
 
     /// Answers someone who was parked.
-    <A> void give(Owed<A> owed, A answer) {
+    <A> void give(PendingReply<A> owed, A answer) {
         given.add(owed.give(answer));
     }
 

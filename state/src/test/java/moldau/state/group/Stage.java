@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import moldau.state.Decision;
 import moldau.state.FakeLog;
-import moldau.state.Owed;
+import moldau.state.PendingReply;
 import moldau.state.Runtime;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -119,7 +119,7 @@ final class Stage implements Topics {
         nowMs = untilMs;
     }
 
-    <A> Heard<A> ask(Function<Owed<A>, Decision<GroupRecord, A>> question) {
+    <A> Heard<A> ask(Function<PendingReply<A>, Decision<GroupRecord, A>> question) {
         var heard = new Heard<A>();
         runtime.ask(nowMs, heard, question);
         coordinator.checkInvariants();

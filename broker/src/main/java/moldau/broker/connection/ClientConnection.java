@@ -1,0 +1,435 @@
+package moldau.broker.connection;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import moldau.base.Buffers;
+import moldau.base.Clock;
+import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.base.Network.Connection;
+import moldau.base.Task;
+import moldau.base.fault.Malformed;
+import moldau.wire.conversation.FrameReader;
+import moldau.wire.message.Api;
+
+/// One client's conversation: requests in order, answers in the same order.
+///
+/// Kafka handles one request of a connection at a time, and clients rely on the order. So do we,
+/// with one exception that nobody can tell but by its speed: a Produce may start while earlier
+/// Produce requests wait for their replicas or their fsync, because the log already fixes their order.
+public final class ClientConnection implements Connection.Events {
+    /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
+    static final int OWED_MAX = 128;
+    /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
+    static final long UNSENT_BYTES_MAX = 8 << 20;
+
+    private final BoundListener door;
+    private final Endpoint peer;
+    private final ClientConnections all;
+    private final FrameReader frames;
+    private final Clock clock;
+    private final ArrayDeque<Owed> owed = new ArrayDeque<>(4);
+    /// Answers that have left and are not all in the kernel.
+    private final ArrayDeque<Owed> leaving = new ArrayDeque<>(4);
+    private Connection connection;
+    private Software software = Software.UNKNOWN;
+    private Principal principal = Principal.ANONYMOUS;
+    /// Null where nobody logs in, and once who did may stay for good.
+    private ListenerAuthentication.Login login;
+    private boolean isIn;
+    private long inUntilNanos;
+    private boolean muted;
+    private boolean starved;
+    private boolean closed;
+    private boolean closing;
+    private boolean resumePosted;
+    private int othersOwed;
+    /// When bytes last came or went: a slow client is not a silent one.
+    private long lastActiveNanos;
+    private boolean holdsHalfFrame;
+    private long unsentSeen;
+
+    /// What the client said it is, in ApiVersions (KIP-511).
+    public record Software(String name, String version) {
+        static final Software UNKNOWN = new Software("unknown", "unknown");
+    }
+
+    ClientConnection(BoundListener door, Endpoint peer, ClientConnections all, Buffers buffers, Clock clock) {
+        this.door = door;
+        this.peer = peer;
+        this.all = all;
+        this.clock = clock;
+        this.login = door.entrance().login(this);
+        int frameBytesMax = login == null ? all.limits().frameBytesMax() : door.entrance().frameBytesMax();
+        this.frames = new FrameReader(buffers, frameBytesMax, new FrameReader.Sink() {
+            @Override
+            public boolean frame(ByteBuffer frame) {
+                return take(frame);
+            }
+
+            @Override
+            public void borrowEnds() {
+                all.apis().borrowEnds();
+            }
+        });
+    }
+
+    public Loop loop() {
+        return connection.loop();
+    }
+
+    public Endpoint peer() {
+        return peer;
+    }
+
+    BoundListener door() {
+        return door;
+    }
+
+    public Software software() {
+        return software;
+    }
+
+    public void software(Software software) {
+        this.software = software;
+    }
+
+    /// Whose connection this is: nobody's in particular until a certificate or a log-in has said.
+    public Principal principal() {
+        return principal;
+    }
+
+    /// Who the client has proved to be. On the connection's loop, and before any request that needs a right.
+    public void principal(Principal principal) {
+        this.principal = principal;
+    }
+
+    public boolean isIn() {
+        return isIn;
+    }
+
+    /// The client has logged in, and may ask for anything from now on.
+    ///
+    /// @param lifetimeMs after which it has to log in again; 0 for never
+    public void letIn(Principal principal, long lifetimeMs) {
+        this.principal = principal;
+        isIn = true;
+        inUntilNanos = clock.nowNanos() + lifetimeMs * 1_000_000;
+        if (lifetimeMs == 0) login = null;
+        frames.frameBytesMax(all.limits().frameBytesMax());
+    }
+
+    /// Answers late, so that guessing takes long, and closes the connection.
+    public void turnAway(Responder responder, Responder.Body answer, long delayMs, String why) {
+        closing = true;
+        loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
+            if (closed) return;
+            all.refused(this, why);
+            responder.send(answer);
+            connection.closeAfterSending();
+        });
+    }
+
+    /// As above for those who would not understand an answer.
+    public void turnAway(long delayMs, String why) {
+        closing = true;
+        loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
+            if (closed) return;
+            all.refused(this, why);
+            connection.close();
+        });
+    }
+
+    /// Answers a proof that came without a header.
+    public void sendBare(byte[] answer) {
+        connection.send(ByteBuffer.allocate(Integer.BYTES + answer.length).putInt(answer.length).put(answer).flip());
+    }
+
+    @Override
+    public void onOpen(Connection it) {
+        connection = it;
+        lastActiveNanos = clock.nowNanos();
+        all.opened(this);
+        if (!it.certifiedName().isEmpty()) recognize(it.certifiedName());
+    }
+
+    private void recognize(String subject) {
+        Principal certified = door.entrance().certified(subject);
+        if (certified != null) {
+            principal = certified;
+            return;
+        }
+        all.refused(this, "ssl.principal.mapping.rules have no name for " + subject);
+        close();
+    }
+
+    @Override
+    public ByteBuffer readInto(Connection it) {
+        return frames.readInto();
+    }
+
+    @Override
+    public void onBytes(Connection it, ByteBuffer borrowed) {
+        lastActiveNanos = clock.nowNanos();
+        try {
+            frames.bytes(borrowed);
+            afterReading();
+        } catch (Malformed malformed) {
+            all.refused(this, malformed.getMessage());
+            close();
+        }
+    }
+
+    private void afterReading() {
+        if (closed) return;
+        allBegun();
+        starved = !frames.makeRoom();
+        holdsHalfFrame = frames.holdsBytes() && !muted;
+        connection.pauseReading(muted || starved);
+        if (starved) all.starved(this);
+    }
+
+    /// Of what was read just now all has been handled; what is not answered yet waits for others.
+    private void allBegun() {
+        if (owed.isEmpty() || owed.peekLast().isBegun) return;
+        long now = clock.nowNanos();
+        for (Owed each : owed) if (!each.isBegun) each.begun(now);
+    }
+
+    /// Asked again when buffers may have come back.
+    void retryStarved() {
+        if (!closed && starved) afterReading();
+    }
+
+    @Override
+    public void onSent(Connection it) {
+        lastActiveNanos = clock.nowNanos();
+        Owed sent;
+        while ((sent = leaving.poll()) != null) sent.count(lastActiveNanos);
+        resume();
+    }
+
+    /// Whether nothing is under way.
+    boolean isSilent() {
+        return !closed && owed.isEmpty() && !holdsHalfFrame && connection.unsentBytes() == 0;
+    }
+
+    /// Whether a request was read that has to wait for the answer to an earlier one.
+    boolean isHeldBack() {
+        return muted;
+    }
+
+    int leavingCount() {
+        return leaving.size();
+    }
+
+    long lastActiveNanos() {
+        return lastActiveNanos;
+    }
+
+    /// Whether nothing was heard or owed for so long that the connection should go, and why. Asked again
+    /// and again, which is how a client that reads slowly is noticed.
+    ///
+    /// @return null while it may stay
+    String overdue(long nowNanos, Limits limits) {
+        long unsent = connection.unsentBytes();
+        if (unsent < unsentSeen) lastActiveNanos = nowNanos;
+        unsentSeen = unsent;
+        long silentNanos = nowNanos - lastActiveNanos;
+        if (holdsHalfFrame && silentNanos > limits.halfFrameNanosMax()) return "silent after half a frame";
+        if (owed.isEmpty() && silentNanos > limits.idleNanosMax()) return "idle";
+        if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) return "has not logged in";
+        if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "does not read its answers";
+        return null;
+    }
+
+    @Override
+    public void onClosed(Connection it, Connection.Reason reason) {
+        closed = true;
+        frames.close();
+        for (Owed each : owed) each.drop();
+        owed.clear();
+        leaving.clear();
+        all.closed(this);
+    }
+
+    public void close() {
+        if (!closed) connection.close();
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /// Offered one whole frame; takes it unless an earlier request must be answered first.
+    private boolean take(ByteBuffer frame) {
+        if (closed || closing) return false;
+        boolean isBare = login != null && login.awaitsBareProof();
+        muted = isBare ? !owed.isEmpty() : !mayStart(frame);
+        if (muted) return false;
+        if (isBare) {
+            byte[] proof = new byte[frame.remaining()];
+            frame.get(proof);
+            login.handleBare(proof);
+            return true;
+        }
+        Request request = RequestHeaders.read(this, frame, clock.nowNanos());
+        var mine = new Owed(request);
+        owed.addLast(mine);
+        if (request.api() != Api.PRODUCE) othersOwed++;
+        if (login == null) all.apis().handle(request, mine);
+        else guard(request, mine);
+        mine.meters().came(request.version(), request.arrivedNanos() - lastActiveNanos);
+        return true;
+    }
+
+    /// Before the log-in, and where it has to be repeated (KIP-368).
+    private void guard(Request request, Responder responder) {
+        boolean isOfLogin = request.api() == Api.SASL_HANDSHAKE || request.api() == Api.SASL_AUTHENTICATE;
+        if (isOfLogin || !isIn && (request.api() != Api.API_VERSIONS || login.awaitsProof())) {
+            login.handle(request, responder);
+        } else if (isIn && clock.nowNanos() - inUntilNanos > 0) {
+            responder.close("its log-in has expired, and was not repeated");
+        } else {
+            all.apis().handle(request, responder);
+        }
+    }
+
+    private boolean mayStart(ByteBuffer frame) {
+        if (owed.isEmpty()) return connection.unsentBytes() <= UNSENT_BYTES_MAX;
+        return othersOwed == 0
+                && owed.size() < OWED_MAX
+                && frame.remaining() >= Short.BYTES
+                && frame.getShort(frame.position()) == Api.PRODUCE.key();
+    }
+
+    private void resume() {
+        if (closed || !muted) return;
+        muted = false;
+        try {
+            frames.resume();
+            afterReading();
+        } catch (Malformed malformed) {
+            all.refused(this, malformed.getMessage());
+            close();
+        }
+    }
+
+    /// Sends what is answered at the head of the queue.
+    private void flush(long nowNanos) {
+        Owed first;
+        while ((first = owed.peekFirst()) != null && first.answered) {
+            owed.pollFirst();
+            if (first.request.api() != Api.PRODUCE) othersOwed--;
+            first.leave(nowNanos);
+        }
+        // Not from within the handler of a frame: that loop goes on by itself.
+        if (muted && !resumePosted) {
+            resumePosted = true;
+            loop().atTurnEnd(this::resumeLater);
+        }
+    }
+
+    private void resumeLater() {
+        resumePosted = false;
+        resume();
+    }
+
+    /// An answer that is owed, in the order of the requests.
+    private final class Owed implements Responder {
+        private final Request request;
+        private boolean answered;
+        private Object[] pieces;
+        private String closeWhy;
+        private Task whenGone;
+        private boolean isBegun;
+        private long begunNanos;
+        private long answeredNanos;
+        private long leftNanos;
+
+        Owed(Request request) {
+            this.request = request;
+        }
+
+        @Override
+        public void send(Body body) {
+            if (closed) return;
+            Object[] frame;
+            try {
+                frame = all.responses().frame(request, body);
+            } catch (RuntimeException | AssertionError bug) {
+                all.unsayable(request, bug);
+                close("no words for the answer to " + request.api().apiName());
+                return;
+            }
+            answer(frame);
+        }
+
+        @Override
+        public void nothing() {
+            if (!closed) answer(null);
+        }
+
+        @Override
+        public void close(String why) {
+            closeWhy = why;
+            if (!closed) answer(null);
+        }
+
+        @Override
+        public void whenGone(Task task) {
+            whenGone = task;
+        }
+
+        private void answer(Object[] frame) {
+            assert loop().isCurrent() : "answered off the loop";
+            assert !answered : "answered twice: " + request.api();
+            answered = true;
+            pieces = frame;
+            whenGone = null;
+            answeredNanos = clock.nowNanos();
+            if (!isBegun) begun(answeredNanos);
+            flush(answeredNanos);
+        }
+
+        private ApiMeters meters() {
+            return all.meters().of(request.api(), request.byFollower());
+        }
+
+        private void begun(long nowNanos) {
+            isBegun = true;
+            begunNanos = nowNanos;
+        }
+
+        private void count(long sentNanos) {
+            ApiMeters meters = meters();
+            meters.local.add(begunNanos - request.arrivedNanos());
+            meters.remote.add(answeredNanos - begunNanos);
+            meters.turn.add(leftNanos - answeredNanos);
+            meters.sending.add(sentNanos - leftNanos);
+            meters.total.add(sentNanos - request.arrivedNanos());
+        }
+
+        private void leave(long nowNanos) {
+            leftNanos = nowNanos;
+            if (pieces == null) {
+                count(nowNanos);
+            } else {
+                leaving.add(this);
+                ResponseWriter.send(pieces, connection);
+            }
+            pieces = null;
+            if (closeWhy == null) return;
+            all.refused(ClientConnection.this, closeWhy);
+            closing = true;
+            connection.closeAfterSending();
+        }
+
+        private void drop() {
+            if (pieces != null) ResponseWriter.release(pieces);
+            pieces = null;
+            if (whenGone != null) whenGone.run();
+            whenGone = null;
+        }
+    }
+}

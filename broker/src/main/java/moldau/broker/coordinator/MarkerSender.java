@@ -1,0 +1,247 @@
+package moldau.broker.coordinator;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import moldau.base.Loop;
+import moldau.broker.partition.Shard;
+import moldau.log.TopicPartition;
+import moldau.state.Refusal;
+import moldau.state.Reply;
+import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
+import moldau.state.transaction.Prepared;
+import moldau.state.transaction.TransactionCoordinator;
+import moldau.state.transaction.TransactionRecord;
+import moldau.wire.Errors;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersRequest.Marker;
+import moldau.wire.message.WriteTxnMarkersResponse;
+
+/// Tells partitions how transactions ended, until all of them have heard; then the coordinator notes that the
+/// transaction is complete. On a shard's loop.
+///
+/// ```text
+///   committed PREPARE ──► each partition's leader: one request at a time with all that waits
+///                              │ refused, unanswered, no leader: again after a pause
+///                              ▼
+///                         none is missing ──► COMPLETE
+/// ```
+public final class MarkerSender {
+    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final int MARKERS_MAX = 1_000;
+
+    private final Shard shard;
+    private final Teller teller;
+    private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
+    /// By transactional id.
+    private final Map<String, Telling> open = new LinkedHashMap<>();
+    private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
+    private boolean looking;
+    /// Whether to look at those too that are told already, and perhaps in vain.
+    private boolean all;
+    private Loop.Timer again;
+
+    /// Brings markers to brokers.
+    public interface Teller {
+        /// @param broker this one, too
+        /// @param answer on this loop; null if there is none
+        void tell(int broker, WriteTxnMarkersRequest markers, Consumer<WriteTxnMarkersResponse> answer);
+    }
+
+    /// One transaction and the partitions that have not confirmed its end.
+    private final class Telling {
+        final Hosted<TransactionRecord, TransactionCoordinator> of;
+        final Prepared transaction;
+        final TreeSet<TopicPartition> missing = new TreeSet<>();
+        /// Of those missing, the ones that are in a lane.
+        final TreeSet<TopicPartition> underWay = new TreeSet<>();
+        boolean completing;
+
+        Telling(Hosted<TransactionRecord, TransactionCoordinator> of, Prepared transaction) {
+            this.of = of;
+            this.transaction = transaction;
+            for (var topic : transaction.participants()) {
+                for (int each : topic.partitionIds()) missing.add(new TopicPartition(topic.topic(), each));
+            }
+        }
+
+        Marker marker(List<WriteTxnMarkersRequest.Topic> topics) {
+            return new Marker(transaction.value().producerId(), transaction.value().producerEpoch(),
+                    transaction.committed(), topics, of.leaderEpoch(),
+                    (byte) transaction.value().clientTransactionVersion());
+        }
+    }
+
+    /// What waits for one broker.
+    private final class Lane {
+        private final int broker;
+        private LinkedHashMap<Telling, TreeSet<TopicPartition>> waiting = new LinkedHashMap<>();
+        private boolean underWay;
+
+        Lane(int broker) {
+            this.broker = broker;
+        }
+
+        void add(Telling telling, TopicPartition partition) {
+            telling.underWay.add(partition);
+            waiting.computeIfAbsent(telling, _ -> new TreeSet<>()).add(partition);
+        }
+
+        void flush() {
+            if (underWay || waiting.isEmpty()) return;
+            var now = new LinkedHashMap<Telling, TreeSet<TopicPartition>>();
+            while (!waiting.isEmpty() && now.size() < MARKERS_MAX) {
+                var first = waiting.pollFirstEntry();
+                now.put(first.getKey(), first.getValue());
+            }
+            var markers = new ArrayList<Marker>(now.size());
+            now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions))));
+            underWay = true;
+            // The answer may come from within a coordinator's own append, and it is to be asked then.
+            teller.tell(broker, new WriteTxnMarkersRequest(markers),
+                    answer -> shard.loop().atTurnEnd(() -> answered(now, answer)));
+        }
+
+        private void answered(Map<Telling, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
+            underWay = false;
+            if (answer != null) heard(asked, answer);
+            asked.forEach((telling, partitions) -> telling.underWay.removeAll(partitions));
+            asked.keySet().forEach(MarkerSender.this::goOn);
+            flush();
+        }
+
+        private void heard(Map<Telling, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
+            for (var marker : answer.markers()) {
+                for (Telling each : asked.keySet()) {
+                    if (each.transaction.value().producerId() != marker.producerId()) continue;
+                    for (var topic : marker.topics()) {
+                        for (var partition : topic.partitions()) {
+                            if (isOver(partition.errorCode())) {
+                                each.missing.remove(new TopicPartition(topic.name(), partition.partitionIndex()));
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    MarkerSender(Shard shard, Teller teller) {
+        this.shard = shard;
+        this.teller = teller;
+    }
+
+    /// A newer epoch of the producer is in the partition already: what is told is long over there.
+    private static boolean isOver(short error) {
+        return error == Errors.NONE || error == Errors.INVALID_PRODUCER_EPOCH;
+    }
+
+    private static List<WriteTxnMarkersRequest.Topic> byTopic(TreeSet<TopicPartition> partitions) {
+        var byTopic = new TreeMap<String, List<Integer>>();
+        for (TopicPartition each : partitions) {
+            byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
+        }
+        var topics = new ArrayList<WriteTxnMarkersRequest.Topic>(byTopic.size());
+        byTopic.forEach((topic, of) -> topics.add(new WriteTxnMarkersRequest.Topic(topic, of)));
+        return topics;
+    }
+
+    /// What this coordinator decides is told from now on, also what it finds in its log.
+    void follow(Hosted<TransactionRecord, TransactionCoordinator> hosted) {
+        followed.add(hosted);
+        hosted.afterCommit(this::lookSoon);
+    }
+
+    /// Leaders may have moved.
+    void applied() {
+        if (open.isEmpty()) return;
+        all = true;
+        lookSoon();
+    }
+
+    private void lookSoon() {
+        if (looking) return;
+        looking = true;
+        shard.loop().atTurnEnd(() -> {
+            looking = false;
+            look();
+        });
+    }
+
+    private void look() {
+        followed.removeIf(Hosted::isEnded);
+        open.values().removeIf(each -> each.of.isEnded());
+        if (all) for (Telling each : List.copyOf(open.values())) send(each);
+        all = false;
+        for (var hosted : followed) {
+            if (hosted.isActive()) begin(hosted);
+        }
+        lanes.values().forEach(Lane::flush);
+    }
+
+    private void begin(Hosted<TransactionRecord, TransactionCoordinator> hosted) {
+        long committedEnd = hosted.committedEnd();
+        var begun = new ArrayList<Telling>();
+        for (Prepared each : hosted.machine().prepared()) {
+            if (each.offset() >= committedEnd) break;
+            Telling known = open.get(each.transactionalId());
+            if (known != null && known.transaction == each) continue;
+            var telling = new Telling(hosted, each);
+            open.put(each.transactionalId(), telling);
+            begun.add(telling);
+        }
+        begun.forEach(this::send);
+    }
+
+    private void send(Telling telling) {
+        for (TopicPartition each : List.copyOf(telling.missing)) {
+            if (telling.underWay.contains(each)) continue;
+            TopicImage topic = shard.image().topic(each.topic());
+            PartitionImage partition = topic == null ? null : topic.partition(each.partition());
+            // Deleted: nobody will ever read what was in it.
+            if (partition == null) telling.missing.remove(each);
+            else if (partition.hasLeader()) lanes.computeIfAbsent(partition.leader(), Lane::new).add(telling, each);
+            else lookLater();
+        }
+        if (telling.missing.isEmpty()) complete(telling);
+    }
+
+    private void goOn(Telling telling) {
+        if (telling.missing.isEmpty()) complete(telling);
+        else if (telling.underWay.isEmpty()) lookLater();
+    }
+
+    private void lookLater() {
+        if (again != null) return;
+        again = shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> {
+            again = null;
+            all = true;
+            look();
+        });
+    }
+
+    private void complete(Telling telling) {
+        if (telling.completing || telling.of.isEnded()) return;
+        telling.completing = true;
+        telling.of.ask(new Reply<Boolean>() {
+            @Override
+            public void answer(Boolean news) {
+                open.remove(telling.transaction.transactionalId(), telling);
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                telling.completing = false;
+                lookLater();
+            }
+        }, machine -> _ -> {
+            machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
+            return machine.completed(telling.transaction);
+        });
+    }
+}

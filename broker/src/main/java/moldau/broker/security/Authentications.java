@@ -1,0 +1,189 @@
+package moldau.broker.security;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import moldau.base.Kerberos;
+import moldau.base.Work;
+import moldau.base.World;
+import moldau.base.settings.Secret;
+import moldau.base.settings.Settings;
+import moldau.broker.config.AccessSettings;
+import moldau.broker.config.Listener;
+import moldau.broker.config.ListenerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SecurityProtocol;
+import moldau.broker.config.SettingsRefused;
+import moldau.broker.config.TokenSettings;
+import moldau.broker.connection.ClientConnection;
+import moldau.broker.connection.ListenerAuthentication;
+import moldau.broker.connection.Principal;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.ScramMechanism;
+import moldau.wire.sasl.Credentials;
+import moldau.wire.sasl.Jaas;
+import moldau.wire.sasl.JaasFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// How clients prove who they are, listener by listener: by certificates, or by the SASL mechanisms that
+/// `sasl.enabled.mechanisms` names.
+public final class Authentications {
+    private static final Logger LOG = LoggerFactory.getLogger(Authentications.class);
+    private static final String PLAIN = "PLAIN";
+    private static final String JAAS = ".sasl.jaas.config";
+    private static final String OAUTHBEARER = "OAUTHBEARER";
+    /// Of a JAAS option that names a user and holds a password.
+    private static final String USER = "user_";
+
+    private final Map<String, ListenerAuthentication> byName = new ConcurrentHashMap<>();
+    private final List<IssuerKeys> issuers = new CopyOnWriteArrayList<>();
+    private final ScramUsers users;
+
+    /// @throws SettingsRefused if a listener is to ask for a log-in and cannot
+    public Authentications(World world, NodeSettings node) {
+        users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
+        for (Listener each : node.listeners()) add(world, each, node.settings());
+    }
+
+    /// @throws SettingsRefused if it is to ask for a log-in and cannot
+    void add(World world, Listener listener, Settings all) {
+        byName.put(listener.name(), entrance(world, listener, all));
+    }
+
+    /// What stands behind a listener.
+    ///
+    /// @param mechanisms empty where nobody has to log in
+    private record Guarded(
+            CertificateNames names, Map<String, Supplier<Exchange>> mechanisms, int frameBytesMax,
+            SaslLogin.Terms terms, Work work)
+            implements ListenerAuthentication {
+        @Override
+        public Principal certified(String subject) {
+            String name = names.of(subject);
+            return name == null ? null : new Principal("User", name, false);
+        }
+
+        @Override
+        public Login login(ClientConnection conversation) {
+            return mechanisms.isEmpty() ? null : new SaslLogin(conversation, mechanisms, terms, work);
+        }
+    }
+
+    private ListenerAuthentication entrance(World world, Listener listener, Settings all) {
+        if (listener.protocol() == SecurityProtocol.PLAINTEXT) return ListenerAuthentication.OPEN;
+        Settings own = ListenerSettings.of(all, listener.name());
+        boolean isSasl = listener.protocol() != SecurityProtocol.SSL;
+        try {
+            return new Guarded(new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
+                    isSasl ? mechanisms(world, own, listener) : Map.of(),
+                    own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
+                    new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
+                            Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS))),
+                    world.work());
+        } catch (IllegalArgumentException e) {
+            throw SettingsRefused.because("The listener " + listener.name() + ": " + e.getMessage());
+        }
+    }
+
+    private Map<String, Supplier<Exchange>> mechanisms(World world, Settings own, Listener listener) {
+        List<String> enabled = own.get(AccessSettings.SASL_ENABLED_MECHANISMS);
+        var offered = new LinkedHashMap<String, Supplier<Exchange>>();
+        for (String each : enabled) {
+            ScramMechanism scram = ScramMechanism.of(each);
+            if (each.equals(PLAIN)) {
+                Map<String, Secret> passwords = passwords(world, own, listener.name());
+                offered.put(each, () -> new Exchange.Plain(passwords));
+            } else if (scram != null) {
+                offered.put(each, () -> new Exchange.ByScram(scram, users));
+            } else if (each.equals(OAUTHBEARER)) {
+                var keys = new IssuerKeys(world, own);
+                issuers.add(keys);
+                var tokens = new BearerTokens(world.clock(), keys, own);
+                offered.put(each, () -> new Exchange.ByToken(tokens));
+            } else if (each.equals(Credentials.GSSAPI) && enabled.size() > 1
+                    && find(world, own, listener.name(), each) == null) {
+                // The default of the setting has it, and lists are copied: others can log in all the same.
+                LOG.warn("The listener {} lets nobody in by GSSAPI: {}",
+                        listener.name(), missing(listener.name(), each));
+            } else if (each.equals(Credentials.GSSAPI)) {
+                Supplier<Kerberos.Talk> key = key(world, own, listener.name());
+                var names = new KerberosNames(
+                        world.kerberos().realm(), own.get(AccessSettings.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
+                offered.put(each, () -> new Exchange.ByTicket(key, names));
+            } else {
+                LOG.warn("The listener {} cannot let anybody in by {}: Moldau has no such mechanism yet",
+                        listener.name(), each);
+            }
+        }
+        if (offered.isEmpty()) {
+            throw new IllegalArgumentException("sasl.enabled.mechanisms names none that Moldau has: " + enabled
+                    + "; expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI");
+        }
+        return offered;
+    }
+
+    private static Supplier<Kerberos.Talk> key(World world, Settings own, String listener) {
+        Jaas.Entry entry = jaas(world, own, listener, Credentials.GSSAPI);
+        Credentials.check(Credentials.GSSAPI, entry);
+        return world.kerberos().acceptor(entry.option("keyTab"), entry.option("principal"));
+    }
+
+    private static Map<String, Secret> passwords(World world, Settings own, String listener) {
+        var passwords = new HashMap<String, Secret>();
+        jaas(world, own, listener, PLAIN).options().forEach((name, value) -> {
+            if (name.startsWith(USER)) passwords.put(name.substring(USER.length()), new Secret(value));
+        });
+        return passwords;
+    }
+
+    /// The entry of one mechanism: `listener.name.<name>.<mechanism>.sasl.jaas.config` (KIP-85), or else
+    /// that of `KafkaServer` in the file of the whole process.
+    ///
+    /// @param own settings of the listener
+    /// @throws IllegalArgumentException if it is missing, or none
+    static Jaas.Entry jaas(World world, Settings own, String listener, String mechanism) {
+        Jaas.Entry entry = find(world, own, listener, mechanism);
+        if (entry == null) throw new IllegalArgumentException(missing(listener, mechanism));
+        return entry;
+    }
+
+    /// @return null if it is missing
+    private static Jaas.Entry find(World world, Settings own, String listener, String mechanism) {
+        String text = own.given().get(mechanism.toLowerCase(Locale.ROOT) + JAAS);
+        if (text != null) return Jaas.entry(text);
+        return JaasFile.find(world::file, List.of(listener.toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer"),
+                Credentials.module(mechanism));
+    }
+
+    private static String missing(String listener, String mechanism) {
+        return "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + mechanism.toLowerCase(Locale.ROOT) + JAAS
+                + " is missing: "
+                + (mechanism.equals(Credentials.GSSAPI) ? "it names this node's keytab" : "it says who may log in");
+    }
+
+    /// Whether there is something to [#look] at.
+    boolean wantsLooking() {
+        return !issuers.isEmpty();
+    }
+
+    /// Fetches what may have changed elsewhere. Blocks; one call at a time.
+    void look() {
+        for (IssuerKeys each : issuers) each.look();
+    }
+
+    /// By the name of a listener, in upper case.
+    public ListenerAuthentication of(String listener) {
+        return byName.get(listener);
+    }
+
+    /// What the cluster knows of its users from now on. On any thread.
+    public void image(ClusterImage image) {
+        users.image(image);
+    }
+}

@@ -1,0 +1,69 @@
+package moldau.broker.upkeep;
+
+import java.util.ArrayDeque;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.base.settings.Settings;
+import moldau.broker.config.BrokerLogSettings;
+import moldau.log.Cleaning;
+
+/// Which shards compact now: as many at a time as there are cleaners, since each has a table of
+/// keys. In the order in which they asked. On any thread.
+public final class CleanerSlots {
+    private record Turn(Loop loop, Task begin) {}
+
+    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private int count;
+    private int busy;
+
+    /// What the broker's settings say of compaction.
+    ///
+    /// @param count `log.cleaner.threads`
+    /// @param bytesPerSecond that all of them together may read and write
+    /// @param limits of each
+    public record Rules(int count, double bytesPerSecond, Cleaning.Limits limits) {
+        public static Rules of(Settings broker) {
+            int count = broker.get(BrokerLogSettings.LOG_CLEANER_THREADS);
+            int each = Math.max(1, count);
+            return new Rules(count,
+                    broker.get(BrokerLogSettings.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),
+                    Cleaning.Limits.of(
+                            broker.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / each,
+                            broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
+                            broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_SIZE) / each));
+        }
+
+        boolean isThrottled() {
+            return bytesPerSecond < Long.MAX_VALUE;
+        }
+    }
+
+    /// Runs `begin` on `loop` when there is a cleaner for it, which is given back by [#leave].
+    synchronized void enter(Loop loop, Task begin) {
+        waiting.add(new Turn(loop, begin));
+        next();
+    }
+
+    synchronized void leave() {
+        busy--;
+        next();
+    }
+
+    /// There may be more of them now, or fewer.
+    synchronized void count(int now) {
+        count = now;
+        next();
+    }
+
+    synchronized int busy() {
+        return busy;
+    }
+
+    private void next() {
+        while (busy < count && !waiting.isEmpty()) {
+            busy++;
+            Turn turn = waiting.poll();
+            turn.loop().insist(turn.begin());
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package moldau.broker.upkeep;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import moldau.base.LogDir;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.log.Cleaning;
+import moldau.log.Log;
+import moldau.log.Logs;
+import moldau.log.TopicPartition;
+
+/// Compacts the logs of one shard, one at a time, on `Work`: at once, or piece by piece where
+/// `log.cleaner.io.max.bytes.per.second` asks for pauses.
+///
+/// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
+/// costs only work. A log whose records cannot be read, or do not fit, is not compacted any more in this life.
+public final class Compactor {
+    private static final long SECOND_NANOS = 1_000_000_000L;
+    private static final int PIECES_PER_SECOND = 4;
+
+    private final Shard shard;
+    private final AssignedPartitions holdings;
+    private final LogUpkeep.Notes notes;
+    private final CleanerSlots cleaners;
+    private final Supplier<CleanerSlots.Rules> rules;
+    private final Set<Partition> unreadable = new HashSet<>();
+    private boolean underWay;
+
+    /// @param cleaners shared by all shards
+    /// @param rules as of now
+    public Compactor(
+            Shard shard, AssignedPartitions holdings, LogUpkeep.Notes notes, CleanerSlots cleaners,
+                    Supplier<CleanerSlots.Rules> rules) {
+        this.shard = shard;
+        this.holdings = holdings;
+        this.notes = notes;
+        this.cleaners = cleaners;
+        this.rules = rules;
+    }
+
+    /// Begins with the dirtiest log, so that none waits for ever. On the shard's loop.
+    void look() {
+        cleaners.count(rules.get().count());
+        if (underWay || dirtiest() == null) return;
+        underWay = true;
+        cleaners.enter(shard.loop(), this::begin);
+    }
+
+    /// It is our turn; there may be nothing to do any more.
+    private void begin() {
+        unreadable.removeIf(Partition::isGone);
+        Partition dirtiest = dirtiest();
+        Cleaning cleaning = null;
+        try {
+            if (dirtiest != null) cleaning = dirtiest.log().cleaning(rules.get().limits(), shard.wallMs());
+        } catch (DiskFault fault) {
+            shard.broken(dirtiest, fault);
+        }
+        if (cleaning == null) end();
+        else goOn(dirtiest, dirtiest.log(), cleaning);
+    }
+
+    private void end() {
+        underWay = false;
+        cleaners.leave();
+    }
+
+    private void goOn(Partition partition, Log log, Cleaning cleaning) {
+        CleanerSlots.Rules now = rules.get();
+        long bytesMax = now.isThrottled() ? (long) now.bytesPerSecond() / PIECES_PER_SECOND + 1 : Long.MAX_VALUE;
+        boolean[] isDone = {false};
+        long began = shard.clock().nowNanos();
+        shard.work().run(null, () -> isDone[0] = cleaning.run(bytesMax), shard.loop(), failure -> {
+            boolean isOver = isDone[0] || failure != null;
+            if (isOver) {
+                end();
+                if (partition.log() == log) done(partition, cleaning, failure);
+                return;
+            }
+            double nanos = cleaning.used() * (double) SECOND_NANOS / now.bytesPerSecond() * cleaners.busy();
+            shard.loop().at(began + (long) nanos, () -> {
+                if (partition.log() == log && !partition.isGone()) goOn(partition, log, cleaning);
+                else abandon(cleaning);
+            });
+        });
+    }
+
+    private void abandon(Cleaning cleaning) {
+        shard.work().run(null, cleaning::abandon, shard.loop(), _ -> end());
+    }
+
+    /// @return null if none is worth it
+    private Partition dirtiest() {
+        Partition dirtiest = null;
+        double most = 0;
+        for (Partition each : shard.partitions()) {
+            double ratio = dirtRatio(each);
+            if (ratio <= most) continue;
+            most = ratio;
+            dirtiest = each;
+        }
+        return dirtiest;
+    }
+
+    private double dirtRatio(Partition of) {
+        boolean may = !of.isGone() && of.move() == null && of.log().settings().compacts()
+                && !unreadable.contains(of);
+        if (!may) return 0;
+        try {
+            return of.log().dirtRatio(shard.wallMs());
+        } catch (DiskFault fault) {
+            shard.broken(of, fault);
+            return 0;
+        }
+    }
+
+    /// Notes how far all logs are clean.
+    void note() {
+        for (LogDir each : notes.places()) note(each);
+    }
+
+    private void note(LogDir directory) {
+        Map<TopicPartition, Long> ends = new TreeMap<>();
+        for (Partition each : shard.partitions()) {
+            boolean lies = each.directory().equals(directory) && each.log().cleanEnd() > 0;
+            if (lies) ends.put(each.name(), each.log().cleanEnd());
+        }
+        notes.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), ends);
+    }
+
+    private void done(Partition partition, Cleaning cleaning, RuntimeException failure) {
+        if (partition.isGone()) return;
+        switch (failure) {
+            case null -> swap(partition, cleaning);
+            case Malformed _ -> unreadable.add(partition);
+            case DiskFault fault when fault.kind() == DiskFault.Kind.ROTTEN -> {
+                unreadable.add(partition);
+                shard.broken(partition, fault);
+            }
+            case DiskFault fault when fault.kind() == DiskFault.Kind.FULL
+                    || fault.kind() == DiskFault.Kind.MISSING -> { }
+            default -> shard.broken(partition, failure);
+        }
+    }
+
+    private void swap(Partition partition, Cleaning cleaning) {
+        Log log = partition.log();
+        // A batch of more keys than there is room for would be tried for ever.
+        if (cleaning.cleanedUpTo() <= log.cleanEnd()) unreadable.add(partition);
+        try {
+            holdings.later(log.cleaned(cleaning));
+        } catch (DiskFault fault) {
+            shard.broken(partition, fault);
+            return;
+        }
+        note(partition.directory());
+        shard.loop().insist(this::look);
+    }
+}
