@@ -29,6 +29,7 @@
     <module>streams</module>
     <module>streams-test</module>
     <module>console</module>
+    <module>server</module>
     <module>demo</module>
     <module>cli</module>
     <module>trials</module>
@@ -84,6 +85,7 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId><version>${project.version}</version></dependency>
 

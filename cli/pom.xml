@@ -24,6 +24,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

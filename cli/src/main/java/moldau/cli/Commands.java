@@ -17,6 +17,10 @@ import moldau.cli.server.ServerStatus;
 import moldau.cli.server.ServerStop;
 import moldau.cli.server.Training;
 import moldau.cli.stream.StreamCommand;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Output;
+import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Consume;
 import moldau.cli.topic.Produce;
 import moldau.cli.topic.Top;
@@ -24,6 +28,7 @@ import moldau.cli.topic.Topic;
 import moldau.cli.topic.Topics;
 import moldau.cli.transaction.TransactionCommand;
 import moldau.cli.user.UserCommand;
+import moldau.server.Version;
 
 /// Finds the command that the first words name.
 final class Commands {

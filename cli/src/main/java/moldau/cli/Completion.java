@@ -11,7 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -127,9 +132,9 @@ final class Completion {
     private static Iterable<String> names(Terminal terminal, List<String> before, boolean areTopics) {
         String brokers = terminal.environment().getOrDefault("MOLDAU_BROKERS", "");
         for (int i = 0; i + 1 < before.size(); i++) if (ADDRESS.contains(before.get(i))) brokers = before.get(i + 1);
-        if (brokers.isEmpty()) brokers = NodeOptions.addressOfNodeHere();
+        if (brokers.isEmpty()) brokers = NodeFolders.addressHere();
         var patience = Map.of("default.api.timeout.ms", PATIENCE_MS, "request.timeout.ms", PATIENCE_MS);
-        try (var cluster = new Cluster(Session.withPorts(brokers), patience)) {
+        try (var cluster = new ClusterClients(Session.withPorts(brokers), patience)) {
             Admin admin = cluster.admin();
             if (areTopics) return admin.topics().stream().map(MetadataResponse.Topic::name).toList();
             return admin.groups().list(List.of(), List.of()).stream().map(ListGroupsResponse.Group::groupId).toList();

@@ -1,6 +1,8 @@
 package moldau.cli;
 
 import java.util.List;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// The `moldau` command, and Kafka's scripts, whose name comes as the first word. What a command does
 /// is in its own class; here they only find their way.

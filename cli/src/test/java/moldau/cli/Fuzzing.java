@@ -5,6 +5,11 @@ import java.util.List;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
 import moldau.cli.kafka.FilesFuzz;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.cli.topic.EventsFuzz;
 
 /// Every decoder of this module: command lines, the little languages in them, files to be dumped,
@@ -36,7 +41,7 @@ public final class Fuzzing {
                 .value("--set", "key=value", "a setting").optional("--state", "state", "a filter")
                 .flag("--list", "names");
         answered(() -> {
-            Given given = grammar.read(List.copyOf(Arrays.asList(text.split(" "))));
+            Arguments given = grammar.read(List.copyOf(Arrays.asList(text.split(" "))));
             given.number("--max", 0);
             given.pairs("--set");
             given.words();

@@ -6,10 +6,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import moldau.cli.terminal.Terminal;
 
 /// What a command said, run in this process.
-record Said(int exit, String out, String err) {
-    static Said of(String input, List<String> words) {
+public record Said(int exit, String out, String err) {
+    public static Said of(String input, List<String> words) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var terminal = new Terminal(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),

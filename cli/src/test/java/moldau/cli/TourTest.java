@@ -19,6 +19,8 @@ import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.BoundListener;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -15,10 +15,10 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import java.util.stream.Stream;
 
 /// The picture in docs/architecture.md, held by a machine: arrows between modules point down only,
 /// and only `moldau.base.os` touches clocks, threads, files and sockets.
@@ -38,9 +38,10 @@ class ArchitectureTest {
             entry("client", Set.of("base", "wire")),
             entry("streams", Set.of("base", "wire", "client")),
             entry("console", Set.of("base", "wire", "client")),
+            entry("server", Set.of("base", "wire", "replication", "state", "broker", "client", "console")),
             entry("demo", Set.of("base", "wire", "client", "streams", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
-                    "console", "demo", "broker"))));
+                    "console", "server", "demo", "broker"))));
 
     @TestFactory
     Stream<DynamicTest> aModuleSeesOnlyWhatIsBelowIt() {
@@ -91,7 +92,7 @@ class ArchitectureTest {
         return resideInAPackage("moldau..")
                 .and(DescribedPredicate.not(resideInAnyPackage(
                         "moldau.base.os..", "moldau.base.sim..", "moldau.client..", "moldau.cli..", "moldau.streams..",
-                        "moldau.console..", "moldau.demo..", "moldau.trials.command..")));
+                        "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {

@@ -45,7 +45,7 @@ class EverySettingTest {
     void aSettingIsObeyedOrWarnedOf() throws IllegalAccessException {
         for (JavaClass each : new ClassFileImporter()
                 .withImportOption(at -> !at.contains("/test/") && !at.contains("/test-classes/"))
-                .importPackages("moldau.broker", "moldau.cli.server", "moldau.base.tls", "moldau.wire.sasl")) {
+                .importPackages("moldau.broker", "moldau.server", "moldau.base.tls", "moldau.wire.sasl")) {
             for (JavaFieldAccess access : each.getFieldAccessesFromSelf()) note(each, access);
         }
         var silent = new ArrayList<String>();

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.state.access.Authorizer;
 import moldau.state.access.Verdict;
 import moldau.state.access.Whom;
@@ -44,7 +44,7 @@ public final class AclCommand {
     }
 
     private static int list(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau acl ls [USER] [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau acl ls [USER] [-o json]")
                 .value("-o,--output", "json", "a line of JSON each"), words);
         if (given == null) return Exit.OK;
         String user = given.word("");
@@ -77,7 +77,7 @@ public final class AclCommand {
     }
 
     private static int grant(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, change("grant"), words);
+        Arguments given = Session.read(terminal, change("grant"), words);
         if (given == null) return Exit.OK;
         List<Acl> rules = rules(given);
         return Session.run(terminal, given, null, cluster -> {
@@ -88,7 +88,7 @@ public final class AclCommand {
     }
 
     private static int revoke(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, change("revoke"), words);
+        Arguments given = Session.read(terminal, change("revoke"), words);
         if (given == null) return Exit.OK;
         List<Acl> rules = rules(given);
         return Session.run(terminal, given, null, cluster -> {
@@ -103,7 +103,7 @@ public final class AclCommand {
     }
 
     private static int explain(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(
+        Arguments given = Session.read(terminal, Session.grammar(
                 "moldau acl explain USER OPERATION topic|group|cluster|transactional-id [NAME]")
                 .value("--host", "address", "as seen from there; otherwise from where no rule speaks of"), words);
         if (given == null) return Exit.OK;
@@ -134,7 +134,7 @@ public final class AclCommand {
     }
 
     /// `alice read write topic orders*`: a rule for each operation.
-    private static List<Acl> rules(Given given) {
+    private static List<Acl> rules(Arguments given) {
         List<String> words = given.words();
         int at = 1;
         while (at < words.size() && Rules.resourceType(words.get(at)) == ResourceType.UNKNOWN) at++;

@@ -1,10 +1,10 @@
 package moldau.cli.broker;
 
 import java.util.List;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau balance --plan|--apply`: evens out how many partitions brokers hold and lead. With
 /// `--replicas` what has fewer gets so many first, as after a cluster has grown.
@@ -12,7 +12,7 @@ public final class Balance {
     private Balance() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau balance --plan|--apply")
+        Arguments given = Session.read(terminal, Session.grammar("moldau balance --plan|--apply")
                 .value("--replicas", "count", "what partitions with fewer replicas get")
                 .flag("--plan", "show what would change; this is the default")
                 .flag("--apply", "do it").flag("-y,--yes", "do not ask"), words);

@@ -1,13 +1,13 @@
 package moldau.cli.broker;
 
 import java.util.List;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.wire.message.MetadataResponse;
 
 /// `moldau broker ls|drain`.
@@ -25,7 +25,7 @@ public final class BrokerCommand {
     }
 
     private static int list(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau broker ls"), words);
+        Arguments given = Session.read(terminal, Session.grammar("moldau broker ls"), words);
         if (given == null) return Exit.OK;
         given.word("");
         return Session.run(terminal, given, null, cluster -> {
@@ -50,7 +50,7 @@ public final class BrokerCommand {
     }
 
     private static int drain(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau broker drain BROKER [--dry-run | --yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau broker drain BROKER [--dry-run | --yes]")
                 .flag("--dry-run", "only show the plan").flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String word = given.onlyWord("the id of a broker");
@@ -58,7 +58,7 @@ public final class BrokerCommand {
         return Session.run(terminal, given, null, cluster -> drain(terminal, given, cluster, Integer.parseInt(word)));
     }
 
-    private static int drain(Terminal terminal, Given given, Cluster cluster, int broker) {
+    private static int drain(Terminal terminal, Arguments given, ClusterClients cluster, int broker) {
         at(cluster.admin().links().metadata(List.of(), false), broker);
         var moving = new Moving(terminal, cluster);
         Plan plan = moving.plan().drain(broker);

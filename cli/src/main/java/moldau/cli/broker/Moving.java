@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Progress;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
 import moldau.client.net.Links;
@@ -27,9 +27,9 @@ final class Moving {
     private static final long LOOK_NANOS = 1_000_000_000L;
 
     private final Terminal terminal;
-    private final Cluster cluster;
+    private final ClusterClients cluster;
 
-    Moving(Terminal terminal, Cluster cluster) {
+    Moving(Terminal terminal, ClusterClients cluster) {
         this.terminal = terminal;
         this.cluster = cluster;
     }
@@ -112,13 +112,13 @@ final class Moving {
     private final class Copies implements AutoCloseable {
         private final SortedMap<TopicPartition, List<Integer>> wanted;
         private final long bytes;
-        private final Progress progress;
+        private final ProgressLine progress;
         private long lookedNanos = System.nanoTime();
 
         Copies(SortedMap<TopicPartition, List<Integer>> wanted) {
             this.wanted = wanted;
             this.bytes = terminal.errIsPerson() ? bytes(true) : 0;
-            this.progress = new Progress(terminal, bytes);
+            this.progress = new ProgressLine(terminal, bytes);
         }
 
         /// @param isAll whether the largest replica counts for each that is wanted, or what each has

@@ -7,12 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
+import moldau.cli.local.LocalCluster;
+import moldau.cli.local.LocalNode;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau cluster up|status|kill|stop|start|down`.
 public final class ClusterCommand {
@@ -41,12 +43,12 @@ public final class ClusterCommand {
                 .flag("-h,--help", "this");
     }
 
-    static LocalCluster cluster(Given given) {
+    static LocalCluster cluster(Arguments given) {
         return new LocalCluster(Path.of(given.get("--dir", LocalCluster.FOLDER)));
     }
 
     private static int up(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, grammar("moldau cluster up [-n 3] [--port 9092]")
+        Arguments given = Session.read(terminal, grammar("moldau cluster up [-n 3] [--port 9092]")
                 .value("-n,--nodes", "count", "how many nodes, 3 by default")
                 .value("--port", "port", "the first port to try, 9092 by default"), words);
         if (given == null) return Exit.OK;
@@ -90,7 +92,7 @@ public final class ClusterCommand {
         out.flush();
     }
 
-    private static LocalNode node(Given given) {
+    private static LocalNode node(Arguments given) {
         String word = given.onlyWord("the number of a node");
         if (!word.matches("\\d{1,4}")) throw given.grammar().misused("'" + word + "' is not the number of a node");
         return cluster(given).node(Integer.parseInt(word));
@@ -104,7 +106,7 @@ public final class ClusterCommand {
     }
 
     private static int kill(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, grammar("moldau cluster kill NODE"), words);
+        Arguments given = Session.read(terminal, grammar("moldau cluster kill NODE"), words);
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
         ProcessHandle process = running(node);
@@ -116,7 +118,7 @@ public final class ClusterCommand {
     }
 
     private static int stop(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, grammar("moldau cluster stop NODE"), words);
+        Arguments given = Session.read(terminal, grammar("moldau cluster stop NODE"), words);
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
         running(node);
@@ -128,7 +130,7 @@ public final class ClusterCommand {
     }
 
     private static int start(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, grammar("moldau cluster start NODE"), words);
+        Arguments given = Session.read(terminal, grammar("moldau cluster start NODE"), words);
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
         if (node.process() != null) {
@@ -143,7 +145,7 @@ public final class ClusterCommand {
     }
 
     private static int down(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, grammar("moldau cluster down [--delete]")
+        Arguments given = Session.read(terminal, grammar("moldau cluster down [--delete]")
                 .flag("--delete", "delete the folder, with all records")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;

@@ -7,14 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Stopping;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.local.LocalCluster;
+import moldau.cli.local.LocalNode;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.message.MetadataResponse;
@@ -27,7 +29,7 @@ final class ClusterStatus {
     private ClusterStatus() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, ClusterCommand.grammar("moldau cluster status [--watch] [-o json]")
+        Arguments given = Session.read(terminal, ClusterCommand.grammar("moldau cluster status [--watch] [-o json]")
                 .flag("-w,--watch", "again every second")
                 .value("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
@@ -121,7 +123,7 @@ final class ClusterStatus {
 
     /// @return null if nobody answers
     private static Heard ask(LocalCluster local) {
-        try (var cluster = new Cluster(local.addresses(), Map.of(
+        try (var cluster = new ClusterClients(local.addresses(), Map.of(
                 "default.api.timeout.ms", "" + TIMEOUT_MS, "request.timeout.ms", "" + TIMEOUT_MS))) {
             return new Heard(cluster.admin().links().metadata(null, false), cluster.activeController());
         } catch (Unreachable | Refused e) {

@@ -8,16 +8,18 @@ import java.util.List;
 import java.util.Map;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Stopping;
-import moldau.cli.Terminal;
-import moldau.cli.Version;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.LocalCluster;
+import moldau.cli.local.LocalNode;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
 import moldau.demo.AnalyticsDemo;
 import moldau.demo.Nodes;
+import moldau.server.Version;
 
 /// `moldau demo analytics [--rate 200]`: a web shop, its visitors and the page that counts them, on the
 /// cluster here, or on a node of its own where none runs.
@@ -33,7 +35,7 @@ public final class DemoCommand {
         if (!which.equals("analytics")) {
             throw Failure.unknownVerb("moldau demo", which, List.of("analytics"));
         }
-        Given given = Session.read(terminal, Session.grammar("moldau demo analytics [--rate 200]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau demo analytics [--rate 200]")
                 .value("--rate", "views", "page views a second; 0 for none but those of your own pages"),
                 words.subList(1, words.size()));
         if (given == null) return Exit.OK;
@@ -48,7 +50,7 @@ public final class DemoCommand {
         boolean isOwn = false;
         String brokers = Session.withPorts(given.get("--brokers", ""));
         if (brokers.isEmpty()) {
-            brokers = NodeOptions.addressOfNodeHere();
+            brokers = NodeFolders.addressHere();
             isOwn = !answers(brokers);
             if (isOwn) brokers = started(terminal, own);
         }

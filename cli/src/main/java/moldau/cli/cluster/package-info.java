@@ -1,3 +1,3 @@
 /// `moldau cluster`: several nodes on this machine, each a process, in a folder of their own. Read
-/// [moldau.cli.cluster.LocalCluster] first.
+/// [moldau.cli.local.LocalCluster] first.
 package moldau.cli.cluster;

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Span;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
@@ -37,7 +37,7 @@ public final class Group {
     }
 
     private static int describe(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau group describe NAME [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau group describe NAME [-o json]")
                 .value("-o,--output", "json", "a line of JSON for each partition"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
@@ -82,7 +82,7 @@ public final class Group {
     }
 
     private static int reset(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(
+        Arguments given = Session.read(terminal, Session.grammar(
                 "moldau group reset NAME --to offset [--topic topic] [--dry-run | --yes]")
                 .value("--to", "offset", "start, end, 42, -10, +5, @-1h or @2026-11-01")
                 .value("-t,--topic", "topic", "only this topic; may be repeated")
@@ -95,7 +95,7 @@ public final class Group {
         return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name, span));
     }
 
-    private static int reset(Terminal terminal, Given given, Cluster cluster, String name, Span span) {
+    private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span span) {
         Admin admin = cluster.admin();
         Groups groups = admin.groups();
         Map<TopicPartition, Groups.Committed> now = groups.committed(name);
@@ -119,7 +119,7 @@ public final class Group {
     }
 
     private static int delete(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau group delete NAME [--yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau group delete NAME [--yes]")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");

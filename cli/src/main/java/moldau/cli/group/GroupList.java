@@ -2,12 +2,12 @@ package moldau.cli.group;
 
 import java.util.List;
 import java.util.Locale;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.wire.message.ListGroupsResponse;
 
 /// `moldau groups`: all groups and what they are doing.
@@ -15,7 +15,7 @@ public final class GroupList {
     private GroupList() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(
+        Arguments given = Session.read(terminal, Session.grammar(
                 "moldau groups [--type consumer] [--state empty] [-o json|name]")
                 .value("--type", "type", "only these: classic, consumer, share, streams; may be repeated")
                 .value("--state", "state", "only these: empty, stable, ...; may be repeated")

@@ -1,12 +1,12 @@
 package moldau.cli.group;
 
 import java.util.List;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
 
@@ -15,7 +15,7 @@ final class GroupMembers {
     private GroupMembers() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau group members NAME [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau group members NAME [-o json]")
                 .value("-o,--output", "json", "a line of JSON for each member"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.cli.Cluster;
+import moldau.cli.session.ClusterClients;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
@@ -29,7 +29,7 @@ public record GroupRow(TopicPartition partition, long current, int epoch, long e
     }
 
     /// Every partition the group has an offset of or a member for, members' first.
-    public static List<GroupRow> of(Cluster cluster, GroupDescription group) {
+    public static List<GroupRow> of(ClusterClients cluster, GroupDescription group) {
         Map<TopicPartition, Groups.Committed> offsets = cluster.admin().groups().committed(group.group());
         Map<TopicPartition, GroupDescription.Member> readers = new TreeMap<>();
         for (GroupDescription.Member each : group.members()) {
@@ -41,12 +41,13 @@ public record GroupRow(TopicPartition partition, long current, int epoch, long e
         var rows = new ArrayList<GroupRow>();
         for (TopicPartition each : all) {
             Groups.Committed at = offsets.getOrDefault(each, NOTHING);
-            rows.add(new GroupRow(each, at.offset(), at.leaderEpoch(), ends.getOrDefault(each, -1L), readers.get(each)));
+            rows.add(new GroupRow(each, at.offset(), at.leaderEpoch(), ends.getOrDefault(each, -1L),
+                    readers.get(each)));
         }
         return rows;
     }
 
-    private static Map<TopicPartition, Long> ends(Cluster cluster, Iterable<TopicPartition> partitions) {
+    private static Map<TopicPartition, Long> ends(ClusterClients cluster, Iterable<TopicPartition> partitions) {
         Map<TopicPartition, Long> ends = new TreeMap<>();
         Map<String, List<TopicPartition>> byTopic = new TreeMap<>();
         for (TopicPartition each : partitions) {

@@ -2,9 +2,9 @@ package moldau.cli.kafka;
 
 import java.io.PrintStream;
 import java.util.List;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Failure;
 
 /// Command lines of those of Kafka's tools that read them with argparse4j.
 final class Argparse {
@@ -42,7 +42,7 @@ final class Argparse {
     /// Where the cluster is: one of these, and not both.
     ///
     /// @throws Failure otherwise
-    static void needsOne(Given given, String one, String other) {
+    static void needsOne(Arguments given, String one, String other) {
         exclude(given, one, other);
         if (given.has(one) || given.has(other)) return;
         Grammar grammar = given.grammar();
@@ -54,8 +54,8 @@ final class Argparse {
     ///
     /// @return null if nothing is left to do
     /// @throws Failure also if a required option is missing, or a word belongs to none
-    static Given read(PrintStream out, Grammar grammar, List<String> words, String... required) {
-        Given given = grammar.read(words);
+    static Arguments read(PrintStream out, Grammar grammar, List<String> words, String... required) {
+        Arguments given = grammar.read(words);
         if (given.has("--help")) {
             out.print(grammar.help());
             return null;
@@ -70,7 +70,7 @@ final class Argparse {
     }
 
     /// @throws Failure if two of these options were given
-    static void exclude(Given given, String... options) {
+    static void exclude(Arguments given, String... options) {
         List<String> found = given.options().stream().filter(List.of(options)::contains).toList();
         if (found.size() < 2) return;
         Grammar grammar = given.grammar();

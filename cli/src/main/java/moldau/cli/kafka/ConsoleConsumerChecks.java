@@ -3,15 +3,15 @@ package moldau.cli.kafka;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import moldau.cli.Failure;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Failure;
 
 /// What `kafka-console-consumer.sh` refuses before it connects to anything, in Kafka's order and words.
 final class ConsoleConsumerChecks {
     private ConsoleConsumerChecks() {}
 
     /// @throws Failure if options contradict each other or `settings`
-    static void check(Given given, Map<String, String> settings) {
+    static void check(Arguments given, Map<String, String> settings) {
         if (given.has("--topic") == given.has("--include")) {
             throw given.grammar().misused("Exactly one of the following arguments is required: [topic], [include]");
         }
@@ -26,7 +26,7 @@ final class ConsoleConsumerChecks {
         groups(given, settings);
     }
 
-    private static void offset(Given given) {
+    private static void offset(Arguments given) {
         String offset = given.get("--offset", "latest");
         boolean isWord = offset.equalsIgnoreCase("earliest") || offset.equalsIgnoreCase("latest");
         if (isWord || offset.matches("\\d{1,18}")) return;
@@ -34,14 +34,14 @@ final class ConsoleConsumerChecks {
                 + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.");
     }
 
-    private static void start(Given given, Map<String, String> settings) {
+    private static void start(Arguments given, Map<String, String> settings) {
         String reset = settings.get("auto.offset.reset");
         if (reset == null || !given.has("--from-beginning") || reset.equals("earliest")) return;
         throw Failure.usage("Can't simultaneously specify --from-beginning and 'auto.offset.reset=" + reset
                 + "', please remove one option");
     }
 
-    private static void groups(Given given, Map<String, String> settings) {
+    private static void groups(Arguments given, Map<String, String> settings) {
         var groups = new TreeSet<String>();
         if (given.has("--group")) groups.add(given.get("--group", ""));
         if (settings.containsKey("group.id")) groups.add(settings.get("group.id"));

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Failure;
 import moldau.client.Received;
 import moldau.wire.batch.Header;
 

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
 import moldau.cli.group.GroupRow;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
 import moldau.wire.message.FindCoordinatorResponse;
@@ -17,10 +17,10 @@ import moldau.wire.message.FindCoordinatorResponse;
 final class GroupTables {
     private final Terminal terminal;
     private final PrintStream out;
-    private final Given given;
-    private final Cluster cluster;
+    private final Arguments given;
+    private final ClusterClients cluster;
 
-    GroupTables(Terminal terminal, Given given, Cluster cluster) {
+    GroupTables(Terminal terminal, Arguments given, ClusterClients cluster) {
         this.terminal = terminal;
         this.out = terminal.out();
         this.given = given;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
@@ -26,7 +26,7 @@ final class HangingTransactions {
 
     private record Open(TopicPartition partition, Producer producer) {}
 
-    static void print(PrintStream out, Given given, Cluster cluster) {
+    static void print(PrintStream out, Arguments given, ClusterClients cluster) {
         if (!given.has("--topic") && !given.has("--broker-id")) {
             throw Failure.of(Exit.FAILED, "", "The `find-hanging` command requires either --topic or --broker-id"
                     + " to limit the scope of the search");
@@ -48,7 +48,7 @@ final class HangingTransactions {
         table.print(out);
     }
 
-    private static List<TopicPartition> partitions(Given given, Cluster cluster) {
+    private static List<TopicPartition> partitions(Arguments given, ClusterClients cluster) {
         String topic = given.get("--topic", null);
         if (given.has("--partition")) return List.of(new TopicPartition(topic, given.integer("--partition", 0)));
         List<MetadataResponse.Topic> topics =
@@ -64,7 +64,7 @@ final class HangingTransactions {
         return found;
     }
 
-    private static List<Open> open(List<TopicPartition> partitions, int broker, long sinceMs, Cluster cluster) {
+    private static List<Open> open(List<TopicPartition> partitions, int broker, long sinceMs, ClusterClients cluster) {
         TransactionStates states = cluster.admin().transactions();
         var open = new ArrayList<Open>();
         for (TopicPartition partition : partitions) {
@@ -82,7 +82,7 @@ final class HangingTransactions {
         return open;
     }
 
-    private static List<Open> hanging(List<Open> open, Cluster cluster) {
+    private static List<Open> hanging(List<Open> open, ClusterClients cluster) {
         Set<Long> ids = new HashSet<>();
         for (Open each : open) ids.add(each.producer().producerId());
         Map<Long, TransactionStates.Described> known = cluster.admin().transactions().known(ids);

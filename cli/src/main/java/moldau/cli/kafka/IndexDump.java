@@ -3,7 +3,7 @@ package moldau.cli.kafka;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
@@ -21,11 +21,11 @@ final class IndexDump {
     private static final int MESSAGE_SIZE_DEFAULT = 5 << 20;
 
     private final PrintStream out;
-    private final Given given;
+    private final Arguments given;
     private final DumpFindings findings;
     private final Function<String, ByteBuffer> files;
 
-    IndexDump(PrintStream out, Given given, DumpFindings findings, Function<String, ByteBuffer> files) {
+    IndexDump(PrintStream out, Arguments given, DumpFindings findings, Function<String, ByteBuffer> files) {
         this.out = out;
         this.given = given;
         this.findings = findings;
@@ -160,7 +160,8 @@ final class IndexDump {
             }
             long offset = base + index.getInt(last + Long.BYTES);
             if (offset < base) {
-                throw LogBytes.damaged(corrupt + "offset is " + offset + " which is less than the first offset " + base);
+                throw LogBytes.damaged(corrupt + "offset is " + offset + " which is less than the first offset "
+                        + base);
             }
         }
         if (index.limit() % TIME_ENTRY != 0) {

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Lines;
-import moldau.cli.Terminal;
 import moldau.cli.acl.Rules;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.state.cluster.Acl;
@@ -78,19 +78,19 @@ final class KafkaAcls {
     }
 
     private final Terminal terminal;
-    private final Given given;
+    private final Arguments given;
 
-    private KafkaAcls(Terminal terminal, Given given) {
+    private KafkaAcls(Terminal terminal, Arguments given) {
         this.terminal = terminal;
         this.given = given;
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(given);
         var tool = new KafkaAcls(terminal, given);
-        try (Cluster cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(given)) {
             if (given.has("--add")) tool.add(cluster);
             else if (given.has("--remove")) tool.remove(cluster);
             else tool.list(cluster);
@@ -130,7 +130,7 @@ final class KafkaAcls {
                 .flag("--help", "this");
     }
 
-    private static void check(Given given) {
+    private static void check(Arguments given) {
         Grammar grammar = given.grammar();
         boolean servers = given.has("--bootstrap-server");
         boolean controllers = given.has("--bootstrap-controller");
@@ -164,7 +164,7 @@ final class KafkaAcls {
         }
     }
 
-    private void add(Cluster cluster) {
+    private void add(ClusterClients cluster) {
         PatternType pattern = pattern();
         if (pattern != PatternType.LITERAL && pattern != PatternType.PREFIXED) {
             throw given.grammar().misused("A '--resource-pattern-type' value of '" + pattern
@@ -189,7 +189,7 @@ final class KafkaAcls {
         });
     }
 
-    private void remove(Cluster cluster) {
+    private void remove(ClusterClients cluster) {
         var links = cluster.admin().links();
         rules().forEach((resource, entries) -> {
             if (entries.isEmpty()) {
@@ -212,7 +212,7 @@ final class KafkaAcls {
         return answer != null && answer.equalsIgnoreCase("y");
     }
 
-    private void list(Cluster cluster) {
+    private void list(ClusterClients cluster) {
         var links = cluster.admin().links();
         Set<Resource> wanted = resources(false);
         var found = new LinkedHashSet<Acl>();

@@ -4,11 +4,11 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.message.Api;
@@ -20,9 +20,9 @@ final class KafkaBrokerApiVersions {
     private KafkaBrokerApiVersions() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.read(terminal, Tool.grammar("kafka-broker-api-versions.sh"), words);
+        Arguments given = Tool.read(terminal, Tool.grammar("kafka-broker-api-versions.sh"), words);
         if (given == null) return Exit.OK;
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             for (MetadataResponse.Broker each : cluster.admin().links().metadata(List.of(), false).brokers()) {
                 print(terminal.out(), cluster, new Endpoint(each.host(), each.port()),
                         "(id: " + each.nodeId() + " rack: " + each.rack() + " isFenced: false)");
@@ -36,7 +36,7 @@ final class KafkaBrokerApiVersions {
     /// The versions of one node.
     ///
     /// @param node what else there is to say of it
-    static void print(PrintStream out, Cluster cluster, Endpoint at, String node) {
+    static void print(PrintStream out, ClusterClients cluster, Endpoint at, String node) {
         var byKey = new TreeMap<Short, String>();
         for (Api known : Api.values()) {
             if (known.onBroker()) byKey.put(known.key(), "\t" + known.apiName() + "(" + known.key() + "): UNSUPPORTED");
@@ -54,6 +54,7 @@ final class KafkaBrokerApiVersions {
         Api ours = Api.of(api.apiKey());
         int usable = Math.min(ours.versionMax(), api.maxVersion());
         boolean fits = usable >= Math.max(ours.versionMin(), api.minVersion());
-        return "\t" + ours.apiName() + "(" + api.apiKey() + "): " + range + " [usable: " + (fits ? usable : "none") + "]";
+        return "\t" + ours.apiName() + "(" + api.apiKey() + "): " + range + " [usable: " + (fits ? usable : "none")
+                + "]";
     }
 }

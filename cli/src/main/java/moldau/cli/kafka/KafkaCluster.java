@@ -4,12 +4,12 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Endpoint;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
@@ -34,9 +34,9 @@ final class KafkaCluster {
             if (verb.startsWith("-") && Argparse.read(terminal.out(), grammar, words) == null) return Exit.OK;
             throw Argparse.notAmong(grammar, verb, VERBS);
         }
-        Given given = read(terminal, verb, words.subList(1, words.size()));
+        Arguments given = read(terminal, verb, words.subList(1, words.size()));
         if (given == null) return Exit.OK;
-        try (Cluster cluster = Tool.openEither(given, given.has("--config") ? "--config" : "--command-config")) {
+        try (ClusterClients cluster = Tool.openEither(given, given.has("--config") ? "--config" : "--command-config")) {
             switch (verb) {
                 case "cluster-id" -> terminal.out().println(
                         "Cluster ID: " + cluster.admin().describeCluster().clusterId());
@@ -55,7 +55,7 @@ final class KafkaCluster {
         }
     }
 
-    private static Given read(Terminal terminal, String verb, List<String> words) {
+    private static Arguments read(Terminal terminal, String verb, List<String> words) {
         String own = switch (verb) {
             case "unregister", "unregister-controller" -> " --id ID";
             case "list-endpoints" -> " [--include-fenced-brokers]";
@@ -71,7 +71,7 @@ final class KafkaCluster {
         boolean forgets = verb.startsWith("unregister");
         if (forgets) grammar.value("-i,--id", "ID", "of the node to forget");
         if (verb.equals("list-endpoints")) grammar.flag("--include-fenced-brokers", "also those that are out");
-        Given given = Argparse.read(terminal.out(), grammar, words,
+        Arguments given = Argparse.read(terminal.out(), grammar, words,
                 forgets ? new String[] {"--id"} : new String[0]);
         if (given == null) return null;
         Argparse.needsOne(given, "--bootstrap-server", "--bootstrap-controller");
@@ -81,7 +81,7 @@ final class KafkaCluster {
         return given;
     }
 
-    private static void endpoints(PrintStream out, Given given, Cluster cluster) {
+    private static void endpoints(PrintStream out, Arguments given, ClusterClients cluster) {
         boolean areControllers = given.has("--bootstrap-controller");
         boolean withFenced = given.has("--include-fenced-brokers");
         if (areControllers && withFenced) {
@@ -96,7 +96,8 @@ final class KafkaCluster {
             if (each.rack() != null) rack = Math.max(rack, each.rack().length());
         }
         // Controllers are in no state.
-        String format = "%-10s %-" + host + "s %-10s %-" + rack + "s " + (areControllers ? "%.0s" : "%-10s ") + "%-15s%n";
+        String format = "%-10s %-" + host + "s %-10s %-" + rack + "s " + (areControllers ? "%.0s" : "%-10s ")
+                + "%-15s%n";
         out.printf(format, "ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE");
         for (DescribeClusterResponse.Broker each : nodes) {
             out.printf(format, each.brokerId(), each.host(), each.port(), each.rack(),
@@ -104,7 +105,7 @@ final class KafkaCluster {
         }
     }
 
-    private static void apiVersions(PrintStream out, Cluster cluster) {
+    private static void apiVersions(PrintStream out, ClusterClients cluster) {
         var nodes = new ArrayList<>(cluster.admin().describeCluster().brokers());
         nodes.sort((a, b) -> Integer.compare(a.brokerId(), b.brokerId()));
         for (DescribeClusterResponse.Broker each : nodes) {
@@ -113,7 +114,7 @@ final class KafkaCluster {
         }
     }
 
-    static void unregisterController(Cluster cluster, int id) {
+    static void unregisterController(ClusterClients cluster, int id) {
         var answer = cluster.admin().links()
                 .askAny(new UnregisterControllerRequest(id), UnregisterControllerResponse.class);
         if (answer.errorCode() != Errors.NONE) {
@@ -121,7 +122,7 @@ final class KafkaCluster {
         }
     }
 
-    private static void unregister(Terminal terminal, Given given, Cluster cluster) {
+    private static void unregister(Terminal terminal, Arguments given, ClusterClients cluster) {
         int id = (int) given.number("--id", -1);
         var answer = cluster.admin().links().askAny(new UnregisterBrokerRequest(id), UnregisterBrokerResponse.class);
         if (answer.errorCode() != Errors.NONE) {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -50,7 +50,8 @@ final class KafkaConfigs {
                 .value("--entity-type", "type", "topics, brokers, broker-loggers, groups, client-metrics, users")
                 .value("--entity-name", "name", "which one").flag("--entity-default", "the default of all")
                 .value("--topic", "name", "--entity-type topics --entity-name")
-                .value("--broker", "id", "--entity-type brokers --entity-name").flag("--broker-defaults", "of all brokers")
+                .value("--broker", "id", "--entity-type brokers --entity-name").flag("--broker-defaults",
+                        "of all brokers")
                 .value("--broker-logger", "id", "--entity-type broker-loggers --entity-name")
                 .value("--group", "name", "--entity-type groups --entity-name")
                 .value("--client-metrics", "name", "--entity-type client-metrics --entity-name")
@@ -61,10 +62,10 @@ final class KafkaConfigs {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         String type = check(given);
-        try (Cluster cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(given)) {
             if (type.equals("users")) {
                 users(terminal.out(), given, cluster.admin());
                 return Exit.OK;
@@ -88,7 +89,7 @@ final class KafkaConfigs {
     /// Which options go together.
     ///
     /// @return the one type of entities that was named
-    private static String check(Given given) {
+    private static String check(Arguments given) {
         if (given.has("--describe") == given.has("--alter")) {
             throw given.grammar().misused("Command must include exactly one action: --describe, --alter");
         }
@@ -122,7 +123,7 @@ final class KafkaConfigs {
         return type;
     }
 
-    private static void checkAlter(Given given, String type) {
+    private static void checkAlter(Arguments given, String type) {
         boolean hasName = given.has("--entity-name") || SHORTS.keySet().stream().anyMatch(given::has)
                 || given.has("--entity-default") && type.equals("brokers");
         if (!hasName) throw given.grammar().misused("An entity name must be specified with --alter of " + type);
@@ -135,7 +136,7 @@ final class KafkaConfigs {
         }
     }
 
-    private static List<Entity> entities(Given given, String type, Cluster cluster) {
+    private static List<Entity> entities(Arguments given, String type, ClusterClients cluster) {
         String kind = type.substring(0, type.length() - 1);
         byte number = switch (type) {
             case "topics" -> Admin.TOPIC;
@@ -145,7 +146,8 @@ final class KafkaConfigs {
             case "client-metrics" -> Admin.CLIENT_METRICS;
             default -> throw Failure.of(Exit.FAILED, "", "quotas and credentials of " + type + " are not built yet");
         };
-        String name = given.has("--entity-default") || given.has("--broker-defaults") ? "" : given.get("--entity-name", null);
+        String name = given.has("--entity-default") || given.has("--broker-defaults")
+                ? "" : given.get("--entity-name", null);
         for (var each : SHORTS.entrySet()) {
             if (given.has(each.getKey()) && !each.getKey().endsWith("defaults")) name = given.get(each.getKey(), "");
         }
@@ -169,13 +171,13 @@ final class KafkaConfigs {
     }
 
     /// Ids of the brokers, or of the controllers where those are asked.
-    private static List<String> nodes(Cluster cluster) {
+    private static List<String> nodes(ClusterClients cluster) {
         var ids = new TreeSet<Integer>();
         for (var each : cluster.admin().describeCluster().brokers()) ids.add(each.brokerId());
         return ids.stream().map(String::valueOf).toList();
     }
 
-    private static boolean exists(Cluster cluster, Entity entity) {
+    private static boolean exists(ClusterClients cluster, Entity entity) {
         if (entity.name().isEmpty()) return true;
         return switch (entity.type()) {
             case Admin.TOPIC -> cluster.admin().topic(entity.name()) != null;
@@ -185,7 +187,7 @@ final class KafkaConfigs {
         };
     }
 
-    private static void describe(PrintStream out, Given given, Admin admin, Entity entity) {
+    private static void describe(PrintStream out, Arguments given, Admin admin, Entity entity) {
         List<DescribeConfigsResponse.Config> found = admin.configs(entity.type(), entity.name(), null);
         boolean all = given.has("--all");
         out.println(entity.name().isEmpty() ? "Default configs for " + entity.kind() + "s in the cluster are:"
@@ -215,39 +217,40 @@ final class KafkaConfigs {
         };
     }
 
-    private static void users(PrintStream out, Given given, Admin admin) {
+    private static void users(PrintStream out, Arguments given, Admin admin) {
         var users = new UserConfigs(admin.users(), out);
         String name = given.has("--user") ? given.get("--user", "") : given.get("--entity-name", null);
         if (given.has("--alter")) users.alter(name, set(given), unset(given));
         else users.describe(name);
     }
 
-    private static Map<String, String> set(Given given) {
+    private static Map<String, String> set(Arguments given) {
         Map<String, String> set = new LinkedHashMap<>();
-        if (given.has("--add-config-file")) set.putAll(NodeOptions.properties(given.get("--add-config-file", "")));
+        if (given.has("--add-config-file")) set.putAll(SettingsFile.read(given.get("--add-config-file", "")));
         if (given.has("--add-config")) set.putAll(pairs(given, given.get("--add-config", "")));
         return set;
     }
 
-    private static List<String> unset(Given given) {
+    private static List<String> unset(Arguments given) {
         List<String> unset = new ArrayList<>();
         for (String each : given.get("--delete-config", "").split(",")) if (!each.isBlank()) unset.add(each.trim());
         return unset;
     }
 
-    private static void alter(PrintStream out, Given given, Admin admin, Entity entity) {
+    private static void alter(PrintStream out, Arguments given, Admin admin, Entity entity) {
         Map<String, String> set = set(given);
         List<String> unset = unset(given);
         var changes = new ArrayList<Admin.ConfigOp>();
         set.forEach((key, value) -> changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
         for (String key : unset) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
         admin.alterConfigs(entity.type(), entity.name(), changes);
-        out.println("Completed updating " + (entity.name().isEmpty() ? "default config for " + entity.kind() + "s in the cluster."
+        out.println("Completed updating "
+                + (entity.name().isEmpty() ? "default config for " + entity.kind() + "s in the cluster."
                 : "config for " + entity.text() + "."));
     }
 
     /// `a=1,b=[x,y],c=`
-    private static Map<String, String> pairs(Given given, String text) {
+    private static Map<String, String> pairs(Arguments given, String text) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (int from = 0; from < text.length(); ) {
             int equals = text.indexOf('=', from);

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import moldau.cli.ClientSettings;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Output;
-import moldau.cli.Stopping;
-import moldau.cli.Terminal;
-import moldau.cli.Waiting;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClientSettings;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Output;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
 import moldau.client.Consumer;
-import moldau.client.Received;
 import moldau.client.RebalanceListener;
+import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -48,19 +48,21 @@ final class KafkaConsoleConsumer {
                 .value("--offset", "offset", "a number, earliest or latest")
                 .value("--group", "group", "as a member of this group")
                 .flag("--from-beginning", "from the first record on, if the group has no offset")
-                .value("--max-messages", "count", "stop after so many").value("--timeout-ms", "ms", "stop if nothing comes")
+                .value("--max-messages", "count", "stop after so many").value("--timeout-ms", "ms",
+                        "stop if nothing comes")
                 .value("--isolation-level", "level", "read_committed or read_uncommitted")
                 .value("--command-property,--consumer-property", "key=value", "a setting of the consumer")
                 .value("--consumer.config", "file", "the old name of --command-config")
                 .value("--formatter-property,--property", "key=value", "print.key, print.offset, key.separator, ...")
                 .value("--formatter-config", "file", "properties of the formatter")
                 .value("--formatter", "class", "one of Kafka's own")
-                .value("--key-deserializer", "class", "one of Kafka's own").value("--value-deserializer", "class", "one of Kafka's own")
+                .value("--key-deserializer", "class", "one of Kafka's own").value("--value-deserializer", "class",
+                        "one of Kafka's own")
                 .flag("--skip-message-on-error", "passed over").flag("--enable-systest-events", "passed over");
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.read(terminal, grammar(), words);
+        Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         Map<String, String> settings = Tool.settings(given,
                 given.has("--consumer.config") ? "--consumer.config" : "--command-config", "--consumer-property");
@@ -68,13 +70,14 @@ final class KafkaConsoleConsumer {
         Map<String, String> printing = Tool.settings(given, "--formatter-config", "--property");
         ClientSettings.warn(terminal.err(), printing, Formatter.PROPERTIES);
         if (given.has("--key-deserializer")) printing.put("key.deserializer", given.get("--key-deserializer", ""));
-        if (given.has("--value-deserializer")) printing.put("value.deserializer", given.get("--value-deserializer", ""));
+        if (given.has("--value-deserializer")) printing.put("value.deserializer",
+                given.get("--value-deserializer", ""));
         var it = new KafkaConsoleConsumer(terminal,
                 RecordFormatter.of(given.get("--formatter", ""), terminal.out(), printing, given.grammar()),
                 given.number("--max-messages", -1));
         int exit = Exit.OK;
         try (Stopping stopping = Stopping.onSignal();
-                var cluster = new Cluster(given.get("--bootstrap-server", ""), settings)) {
+                var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
             it.read(given, settings, cluster, stopping);
         } catch (Refused | Unreachable e) {
             terminal.out().flush();
@@ -89,7 +92,7 @@ final class KafkaConsoleConsumer {
         return exit;
     }
 
-    private void read(Given given, Map<String, String> settings, Cluster cluster, Stopping stopping) {
+    private void read(Arguments given, Map<String, String> settings, ClusterClients cluster, Stopping stopping) {
         if (countMax == 0) return;
         var more = new TreeMap<String, String>();
         if (given.has("--isolation-level")) more.put("isolation.level", given.get("--isolation-level", ""));
@@ -137,7 +140,7 @@ final class KafkaConsoleConsumer {
         unprinted.forEach(consumer::seek);
     }
 
-    private static Pattern pattern(Given given) {
+    private static Pattern pattern(Arguments given) {
         try {
             return Pattern.compile(given.get("--include", ""));
         } catch (PatternSyntaxException e) {
@@ -145,7 +148,7 @@ final class KafkaConsoleConsumer {
         }
     }
 
-    private static void begin(Consumer consumer, Given given, Cluster cluster) {
+    private static void begin(Consumer consumer, Arguments given, ClusterClients cluster) {
         var partitions = new ArrayList<TopicPartition>();
         for (String topic : topics(given, cluster)) {
             if (given.has("--partition")) {
@@ -169,7 +172,7 @@ final class KafkaConsoleConsumer {
         }
     }
 
-    private static List<String> topics(Given given, Cluster cluster) {
+    private static List<String> topics(Arguments given, ClusterClients cluster) {
         if (given.has("--topic")) return List.of(given.get("--topic", ""));
         Pattern wanted = pattern(given);
         var names = new ArrayList<String>();

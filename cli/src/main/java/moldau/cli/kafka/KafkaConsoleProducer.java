@@ -3,15 +3,15 @@ package moldau.cli.kafka;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.ClientSettings;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Lines;
-import moldau.cli.Terminal;
-import moldau.cli.Waiting;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClientSettings;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
 import moldau.cli.topic.Deliveries;
 import moldau.client.Producer;
 import moldau.client.Refused;
@@ -50,7 +50,7 @@ final class KafkaConsoleProducer {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.read(terminal, grammar(), words);
+        Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (!given.has("--topic")) throw given.grammar().misused("Missing required argument \"[topic]\"");
         Map<String, String> settings = Tool.settings(given,
@@ -58,7 +58,7 @@ final class KafkaConsoleProducer {
         Map<String, String> reader = Tool.settings(given, "--reader-config", "--property");
         ClientSettings.warn(terminal.err(), reader, LineReader.PROPERTIES);
         String topic = given.get("--topic", "");
-        try (var cluster = new Cluster(given.get("--bootstrap-server", ""), settings)) {
+        try (var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
             cluster.awaitTopic(topic);
             try (Producer producer = cluster.producer(producerSettings(given, settings));
                     Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
@@ -88,7 +88,7 @@ final class KafkaConsoleProducer {
     }
 
     /// What stands in the settings is beaten only by options that were given.
-    private static Map<String, String> producerSettings(Given given, Map<String, String> settings) {
+    private static Map<String, String> producerSettings(Arguments given, Map<String, String> settings) {
         var all = new HashMap<String, String>();
         for (String[] each : SETTINGS) {
             if (given.has(each[0])) all.put(each[1], given.get(each[0], ""));

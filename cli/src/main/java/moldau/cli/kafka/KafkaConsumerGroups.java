@@ -7,12 +7,11 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -45,19 +44,20 @@ final class KafkaConsumerGroups {
                 .flag("--dry-run", "only show").flag("--execute", "do it").flag("--export", "as CSV")
                 .flag("--to-earliest", "the first record").flag("--to-latest", "the end")
                 .flag("--to-current", "the offset it has").value("--to-offset", "offset", "that offset")
-                .value("--shift-by", "count", "so many on, or back").value("--to-datetime", "time", "2026-11-01T00:00:00.000")
+                .value("--shift-by", "count", "so many on, or back").value("--to-datetime", "time",
+                        "2026-11-01T00:00:00.000")
                 .value("--by-duration", "duration", "P1DT2H before now")
                 .value("--from-file", "file", "topic,partition,offset lines")
                 .value("--timeout", "ms", "how long an answer may take");
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (!given.has("--validate-regex")) Tool.needs(given, "--bootstrap-server");
         check(terminal, given);
         if (given.has("--validate-regex")) return validate(terminal.out(), given.get("--validate-regex", ""));
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             act(terminal, given, cluster);
         } catch (Refused | Unreachable | IllegalArgumentException e) {
             // The exit code stays 0, as Kafka's tool has it.
@@ -67,7 +67,7 @@ final class KafkaConsumerGroups {
     }
 
     /// Which options go together.
-    private static void check(Terminal terminal, Given given) {
+    private static void check(Terminal terminal, Arguments given) {
         if (given.has("--describe")) {
             needsGroup(given, "--describe");
             if (List.of("--members", "--offsets", "--state").stream().filter(given::has).count() > 1) {
@@ -96,7 +96,7 @@ final class KafkaConsumerGroups {
         }
     }
 
-    static void needsGroup(Given given, String action) {
+    static void needsGroup(Arguments given, String action) {
         if (given.has("--group") || given.has("--all-groups")) return;
         throw given.grammar().misused(
                 "Option " + Tool.label(action) + " takes one of these options: [group], [all-groups]");
@@ -104,11 +104,12 @@ final class KafkaConsumerGroups {
 
     private static int validate(PrintStream out, String regex) {
         String why = TopicPatterns.complaint(regex);
-        out.println("The regular expression `" + regex + "` is " + (why.isEmpty() ? "valid." : "invalid: " + why + "."));
+        out.println("The regular expression `" + regex + "` is "
+                + (why.isEmpty() ? "valid." : "invalid: " + why + "."));
         return Exit.OK;
     }
 
-    private static void act(Terminal terminal, Given given, Cluster cluster) {
+    private static void act(Terminal terminal, Arguments given, ClusterClients cluster) {
         Groups groups = cluster.admin().groups();
         if (given.has("--list")) {
             list(terminal.out(), given, groups);
@@ -130,7 +131,7 @@ final class KafkaConsumerGroups {
     }
 
     /// What `--state` or `--type` ask for, in lower case; empty for all.
-    private static List<String> filter(Given given, String option, List<String> known, String what) {
+    private static List<String> filter(Arguments given, String option, List<String> known, String what) {
         String text = given.get(option, "").trim();
         var wanted = new ArrayList<String>();
         if (text.isEmpty()) return wanted;
@@ -150,7 +151,7 @@ final class KafkaConsumerGroups {
         return groups.list(List.of(), List.of()).stream().filter(KafkaGroups::isOfConsumers).toList();
     }
 
-    private static void list(PrintStream out, Given given, Groups groups) {
+    private static void list(PrintStream out, Arguments given, Groups groups) {
         boolean withState = given.has("--state");
         boolean withType = given.has("--type");
         List<String> states = filter(given, "--state", STATES, "state");
@@ -196,7 +197,7 @@ final class KafkaConsumerGroups {
         if (!done.isEmpty()) out.println("\nThese consumer groups were deleted successfully: " + quoted);
     }
 
-    private static void deleteOffsets(PrintStream out, Given given, Cluster cluster, String name) {
+    private static void deleteOffsets(PrintStream out, Arguments given, ClusterClients cluster, String name) {
         var missing = new ArrayList<String>();
         List<TopicPartition> partitions = Topics.named(given, cluster.admin(), missing);
         SortedMap<TopicPartition, Short> codes = new TreeMap<>();

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Stopping;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
@@ -46,13 +46,13 @@ final class KafkaConsumerPerf {
 
     static int run(Terminal terminal, List<String> words) {
         if (words.isEmpty()) throw grammar().misused("This tool is used to verify the consumer performance.");
-        Given given = Tool.read(terminal, grammar(), words);
+        Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(terminal.out(), given);
         Pattern topics = given.has("--include") ? Pattern.compile(given.get("--include", "")) : null;
         var readings = new Readings(terminal.out(), given);
         try (Stopping stopping = Stopping.onSignal();
-                var cluster = new Cluster(given.get("--bootstrap-server", ""), settings(given));
+                var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings(given));
                 Consumer consumer = cluster.consumer(Map.of())) {
             RebalanceListener listener = readings.listener();
             if (topics == null) consumer.subscribe(List.of(given.get("--topic", "")), listener);
@@ -67,7 +67,7 @@ final class KafkaConsumerPerf {
         }
     }
 
-    private static void check(PrintStream out, Given given) {
+    private static void check(PrintStream out, Arguments given) {
         exactlyOne(given, "--topic", "--include");
         exactlyOne(given, "--messages", "--num-records");
         Tool.conflicts(given, "--consumer.config", "--command-config");
@@ -75,17 +75,17 @@ final class KafkaConsumerPerf {
         deprecated(out, given, "--consumer.config", "--command-config");
     }
 
-    private static void deprecated(PrintStream out, Given given, String old, String now) {
+    private static void deprecated(PrintStream out, Arguments given, String old, String now) {
         if (given.has(old)) out.println("Warning: " + old + " is deprecated. Use " + now + " instead.");
     }
 
-    private static void exactlyOne(Given given, String one, String other) {
+    private static void exactlyOne(Arguments given, String one, String other) {
         if (given.has(one) != given.has(other)) return;
         throw given.grammar().misused("Exactly one of the following arguments is required: " + Tool.label(one) + ", "
                 + Tool.label(other));
     }
 
-    private static Map<String, String> settings(Given given) {
+    private static Map<String, String> settings(Arguments given) {
         var settings = new TreeMap<>(Tool.settings(given,
                 given.has("--consumer.config") ? "--consumer.config" : "--command-config", "--command-property"));
         int chance = ThreadLocalRandom.current().nextInt(GROUPS);
@@ -98,7 +98,7 @@ final class KafkaConsumerPerf {
         return settings;
     }
 
-    private static void read(Consumer consumer, Given given, Readings readings, Stopping stopping) {
+    private static void read(Consumer consumer, Arguments given, Readings readings, Stopping stopping) {
         long wanted = given.number(given.has("--messages") ? "--messages" : "--num-records", 0);
         long timeoutMs = given.number("--timeout", 10_000);
         long lastMs = System.currentTimeMillis();

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
@@ -32,11 +32,11 @@ final class KafkaDelegationTokens {
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm").withZone(ZoneId.systemDefault());
     private static final String[] ACTIONS = {"--create", "--renew", "--expire", "--describe"};
 
-    private final Given given;
+    private final Arguments given;
     private final PrintStream out;
     private final Links links;
 
-    private KafkaDelegationTokens(Given given, PrintStream out, Links links) {
+    private KafkaDelegationTokens(Arguments given, PrintStream out, Links links) {
         this.given = given;
         this.out = out;
         this.links = links;
@@ -46,7 +46,7 @@ final class KafkaDelegationTokens {
     private record Principal(String type, String name) {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, Tool.grammar(
+        Arguments given = Tool.readAny(terminal, Tool.grammar(
                 "kafka-delegation-tokens.sh --create|--renew|--expire|--describe")
                 .flag("--create", "a new token").flag("--renew", "let a token live longer")
                 .flag("--expire", "let a token end").flag("--describe", "tokens there are")
@@ -65,7 +65,7 @@ final class KafkaDelegationTokens {
         if (given.has("--create")) Tool.needs(given, "--max-life-time-period");
         if (given.has("--renew")) Tool.needs(given, "--hmac", "--renew-time-period");
         if (given.has("--expire")) Tool.needs(given, "--hmac", "--expiry-time-period");
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             new KafkaDelegationTokens(given, terminal.out(), cluster.admin().links()).run();
             return Exit.OK;
         } catch (Refused | Unreachable e) {

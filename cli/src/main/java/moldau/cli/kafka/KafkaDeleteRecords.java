@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.settings.SavedText;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -31,14 +31,14 @@ final class KafkaDeleteRecords {
     private KafkaDeleteRecords() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.read(terminal, Tool.grammar("kafka-delete-records.sh --offset-json-file file")
+        Arguments given = Tool.read(terminal, Tool.grammar("kafka-delete-records.sh --offset-json-file file")
                 .value("--offset-json-file", "file", "REQUIRED: partitions and offsets"), words);
         if (given == null) return Exit.OK;
         if (!given.has("--offset-json-file")) {
             throw given.grammar().misused("Missing required argument \"[offset-json-file]\"");
         }
         Map<TopicPartition, Long> before = file(given.get("--offset-json-file", ""));
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             terminal.out().println("Executing records delete operation");
             var done = cluster.admin().deleteRecords(before);
             terminal.out().println("Records delete operation completed:");

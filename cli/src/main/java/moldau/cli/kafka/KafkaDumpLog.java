@@ -11,23 +11,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import moldau.base.fault.Malformed;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `kafka-dump-log.sh`: what is in the files of a log, also of a node that runs, and what in them does
 /// not fit together.
 final class KafkaDumpLog {
     private final PrintStream out;
     private final PrintStream err;
-    private final Given given;
+    private final Arguments given;
     private final Function<String, ByteBuffer> files;
     private final DumpFindings findings = new DumpFindings();
 
     /// @param files the bytes of a file by its name
-    KafkaDumpLog(PrintStream out, PrintStream err, Given given, Function<String, ByteBuffer> files) {
+    KafkaDumpLog(PrintStream out, PrintStream err, Arguments given, Function<String, ByteBuffer> files) {
         this.out = out;
         this.err = err;
         this.given = given;
@@ -57,7 +57,7 @@ final class KafkaDumpLog {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = grammar().read(words);
+        Arguments given = grammar().read(words);
         if (words.isEmpty() || given.has("--help")) {
             terminal.err().print(given.grammar().help());
             return Exit.FAILED;

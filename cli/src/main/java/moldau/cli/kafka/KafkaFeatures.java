@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.state.cluster.Features;
@@ -32,12 +32,12 @@ final class KafkaFeatures {
 
     static int run(Terminal terminal, List<String> words) {
         var parts = Argparse.Parts.of(words);
-        Given where = Argparse.read(terminal.out(), where(), parts.before());
+        Arguments where = Argparse.read(terminal.out(), where(), parts.before());
         if (where == null) return Exit.OK;
         String verb = parts.verb();
         if (!VERBS.contains(verb)) throw Argparse.notAmong(where.grammar(), verb, VERBS);
         String[] required = verb.equals("feature-dependencies") ? new String[] {"--feature"} : new String[0];
-        Given given = Argparse.read(terminal.out(), grammar(verb), parts.after(), required);
+        Arguments given = Argparse.read(terminal.out(), grammar(verb), parts.after(), required);
         if (given == null) return Exit.OK;
         Argparse.exclude(where, "--bootstrap-server", "--bootstrap-controller");
         if (verb.equals("version-mapping")) {
@@ -49,7 +49,7 @@ final class KafkaFeatures {
         if (!where.has("--bootstrap-server") && !where.has("--bootstrap-controller")) {
             throw where.grammar().misused("You must specify either --bootstrap-controller or --bootstrap-server.");
         }
-        try (Cluster cluster = Tool.openEither(where)) {
+        try (ClusterClients cluster = Tool.openEither(where)) {
             return switch (verb) {
                 case "describe" -> describe(terminal.out(), cluster);
                 case "upgrade" -> update(terminal.out(), given, verb, cluster, UPGRADE);
@@ -92,11 +92,11 @@ final class KafkaFeatures {
         return verb.equals("upgrade") ? grammar : grammar.flag("--unsafe", "even if metadata is lost");
     }
 
-    private static byte downgrade(Given given) {
+    private static byte downgrade(Arguments given) {
         return given.has("--unsafe") ? UNSAFE_DOWNGRADE : SAFE_DOWNGRADE;
     }
 
-    private static int describe(PrintStream out, Cluster cluster) {
+    private static int describe(PrintStream out, ClusterClients cluster) {
         ApiVersionsResponse features = cluster.admin().features();
         var levels = new TreeMap<String, Short>();
         for (var each : features.finalizedFeatures()) levels.put(each.name(), each.maxVersionLevel());
@@ -105,7 +105,8 @@ final class KafkaFeatures {
         for (var each : sorted) {
             out.printf("Feature: %-41s SupportedMinVersion: %-16s SupportedMaxVersion: %-16s"
                     + " FinalizedVersionLevel: %-16s Epoch: %s%n", each.name(), level(each.name(), each.minVersion()),
-                    level(each.name(), each.maxVersion()), level(each.name(), levels.getOrDefault(each.name(), (short) 0)),
+                    level(each.name(), each.maxVersion()),
+                            level(each.name(), levels.getOrDefault(each.name(), (short) 0)),
                     features.finalizedFeaturesEpoch() < 0 ? "-" : features.finalizedFeaturesEpoch());
         }
         return Exit.OK;
@@ -116,7 +117,7 @@ final class KafkaFeatures {
     }
 
     /// All at once, or none.
-    private static int update(PrintStream out, Given given, String verb, Cluster cluster, byte how) {
+    private static int update(PrintStream out, Arguments given, String verb, ClusterClients cluster, byte how) {
         boolean isDry = given.has("--dry-run");
         SortedMap<String, Short> wanted = wanted(out, given, verb);
         var updates = new ArrayList<UpdateFeaturesRequest.FeatureUpdate>();
@@ -162,7 +163,7 @@ final class KafkaFeatures {
         return words == null ? Errors.message(code) : words;
     }
 
-    private static SortedMap<String, Short> wanted(PrintStream out, Given given, String verb) {
+    private static SortedMap<String, Short> wanted(PrintStream out, Arguments given, String verb) {
         var wanted = new TreeMap<String, Short>();
         if (verb.equals("disable")) {
             for (String each : given.all("--feature")) wanted.put(each, (short) 0);

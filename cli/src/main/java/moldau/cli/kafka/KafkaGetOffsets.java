@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -26,7 +26,7 @@ final class KafkaGetOffsets {
     private KafkaGetOffsets() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = read(terminal, Tool.grammar("kafka-get-offsets.sh [--topic topic] [--time latest]")
+        Arguments given = read(terminal, Tool.grammar("kafka-get-offsets.sh [--topic topic] [--time latest]")
                 .value("--topic", "regex", "which topics").value("--partitions", "0,1-3", "which partitions")
                 .value("--topic-partitions", "topic:0-3,...", "which partitions of which topics")
                 .value("--time", "time", "ms, or latest (-1), earliest (-2), max-timestamp (-3)")
@@ -38,7 +38,7 @@ final class KafkaGetOffsets {
         }
         long time = time(given);
         Predicate<TopicPartition> wanted = wanted(given);
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             Map<TopicPartition, Long> asked = new TreeMap<>();
             for (MetadataResponse.Topic topic : cluster.admin().topics()) {
                 if (given.has("--exclude-internal-topics") && topic.isInternal()) continue;
@@ -63,7 +63,7 @@ final class KafkaGetOffsets {
     }
 
     /// Its complaints begin like its errors.
-    private static Given read(Terminal terminal, Grammar grammar, List<String> words) {
+    private static Arguments read(Terminal terminal, Grammar grammar, List<String> words) {
         try {
             return Tool.readAny(terminal, grammar, words);
         } catch (Failure failure) {
@@ -71,7 +71,7 @@ final class KafkaGetOffsets {
         }
     }
 
-    private static long time(Given given) {
+    private static long time(Arguments given) {
         return switch (given.get("--time", "latest")) {
             case "latest" -> -1;
             case "earliest" -> -2;
@@ -91,7 +91,7 @@ final class KafkaGetOffsets {
         };
     }
 
-    private static Predicate<TopicPartition> wanted(Given given) {
+    private static Predicate<TopicPartition> wanted(Arguments given) {
         var any = new ArrayList<Predicate<TopicPartition>>();
         if (given.has("--topic-partitions")) {
             for (String each : given.get("--topic-partitions", "").split(",")) any.add(rule(given, each));
@@ -111,11 +111,12 @@ final class KafkaGetOffsets {
     }
 
     /// `topic`, `topic:3`, `topic:0-3` (without 3), `topic:5-`, `topic:-3`, `:2`.
-    private static Predicate<TopicPartition> rule(Given given, String text) {
+    private static Predicate<TopicPartition> rule(Arguments given, String text) {
         int colon = text.lastIndexOf(':');
         String name = colon < 0 ? text : text.substring(0, colon);
         String range = colon < 0 ? "" : text.substring(colon + 1);
-        if (!range.matches("\\d*(-\\d*)?")) throw given.grammar().misused(ERROR + "Invalid rule specification: " + text);
+        if (!range.matches("\\d*(-\\d*)?")) throw given.grammar().misused(ERROR + "Invalid rule specification: "
+                + text);
         Pattern topic = Pattern.compile(name.isEmpty() ? ".*" : name);
         int dash = range.indexOf('-');
         int from = range.isEmpty() || dash == 0 ? 0 : Integer.parseInt(dash < 0 ? range : range.substring(0, dash));

@@ -3,12 +3,12 @@ package moldau.cli.kafka;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.message.ListGroupsResponse.Group;
@@ -28,7 +28,7 @@ final class KafkaGroups {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (!given.has("--bootstrap-server")) {
             throw given.grammar().misused("Missing required option(s) [bootstrap-server]");
@@ -41,7 +41,7 @@ final class KafkaGroups {
         Tool.conflicts(given, "--consumer", "--group-type", "--protocol", "--share", "--streams");
         Tool.conflicts(given, "--share", "--consumer", "--group-type", "--protocol", "--streams");
         Tool.conflicts(given, "--streams", "--consumer", "--group-type", "--protocol", "--share");
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             print(terminal.out(), cluster.admin().groups().list(List.of(), List.of()).stream()
                     .filter(each -> isWanted(given, type, each)).toList());
             return Exit.OK;
@@ -50,7 +50,7 @@ final class KafkaGroups {
         }
     }
 
-    private static boolean isWanted(Given given, String type, Group group) {
+    private static boolean isWanted(Arguments given, String type, Group group) {
         String found = group.groupType().toLowerCase(Locale.ROOT);
         if (given.has("--consumer")) return isOfConsumers(group);
         if (given.has("--share")) return found.equals("share");

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.settings.SavedText;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -23,7 +23,8 @@ final class KafkaLeaderElection {
     private KafkaLeaderElection() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, Tool.grammar("kafka-leader-election.sh --election-type PREFERRED|UNCLEAN")
+        Arguments given = Tool.readAny(terminal,
+                Tool.grammar("kafka-leader-election.sh --election-type PREFERRED|UNCLEAN")
                 .value("--election-type", "type", "PREFERRED or UNCLEAN")
                 .value("--topic", "topic", "of one partition").value("--partition", "number", "of that topic")
                 .flag("--all-topic-partitions", "of every partition")
@@ -38,14 +39,14 @@ final class KafkaLeaderElection {
                     + "' of option election-type");
         };
         List<TopicPartition> wanted = partitions(given);
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             return elect(terminal, cluster, wanted, unclean);
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", Tool.words(e));
         }
     }
 
-    private static void check(Given given) {
+    private static void check(Arguments given) {
         var missing = new ArrayList<String>();
         for (String each : List.of("--bootstrap-server", "--election-type")) {
             if (!given.has(each)) missing.add(each.substring(2));
@@ -60,7 +61,7 @@ final class KafkaLeaderElection {
         }
     }
 
-    private static List<TopicPartition> partitions(Given given) {
+    private static List<TopicPartition> partitions(Arguments given) {
         if (given.has("--all-topic-partitions")) return null;
         if (given.has("--topic")) {
             return List.of(new TopicPartition(given.get("--topic", ""), given.integer("--partition", 0)));
@@ -73,7 +74,7 @@ final class KafkaLeaderElection {
         }
     }
 
-    private static int elect(Terminal terminal, Cluster cluster, List<TopicPartition> wanted, boolean unclean) {
+    private static int elect(Terminal terminal, ClusterClients cluster, List<TopicPartition> wanted, boolean unclean) {
         var done = new ArrayList<String>();
         var needless = new ArrayList<String>();
         var failed = new ArrayList<String>();

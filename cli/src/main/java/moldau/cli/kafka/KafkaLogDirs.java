@@ -5,12 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
@@ -29,17 +29,17 @@ final class KafkaLogDirs {
         if (words.isEmpty()) {
             throw grammar.misused("This tool helps to query log directory usage on the specified brokers.");
         }
-        Given given = Tool.readAny(terminal, grammar, words);
+        Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;
         Tool.needs(given, "--bootstrap-server", "--describe");
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             return describe(terminal, cluster, given);
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", Tool.words(e));
         }
     }
 
-    private static int describe(Terminal terminal, Cluster cluster, Given given) {
+    private static int describe(Terminal terminal, ClusterClients cluster, Arguments given) {
         var there = new TreeSet<Integer>();
         for (var each : cluster.admin().describeCluster().brokers()) there.add(each.brokerId());
         Set<Integer> brokers = brokers(given, there);
@@ -63,7 +63,7 @@ final class KafkaLogDirs {
         return Exit.OK;
     }
 
-    private static Set<Integer> brokers(Given given, Set<Integer> there) {
+    private static Set<Integer> brokers(Arguments given, Set<Integer> there) {
         var brokers = new LinkedHashSet<Integer>();
         for (String each : words(given, "--broker-list")) {
             try {
@@ -75,7 +75,7 @@ final class KafkaLogDirs {
         return brokers.isEmpty() ? there : brokers;
     }
 
-    private static List<String> words(Given given, String option) {
+    private static List<String> words(Arguments given, String option) {
         var words = new ArrayList<String>();
         for (String each : given.get(option, "").split(",")) if (!each.isEmpty()) words.add(each);
         return words;

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -29,14 +29,14 @@ final class KafkaMetadataQuorum {
 
     static int run(Terminal terminal, List<String> words) {
         var parts = Argparse.Parts.of(words);
-        Given where = Argparse.read(terminal.out(), where(), parts.before());
+        Arguments where = Argparse.read(terminal.out(), where(), parts.before());
         if (where == null) return Exit.OK;
         String verb = parts.verb();
         if (!VERBS.contains(verb)) throw Argparse.notAmong(where.grammar(), verb, VERBS);
-        Given given = read(terminal, verb, parts.after());
+        Arguments given = read(terminal, verb, parts.after());
         if (given == null) return Exit.OK;
         Argparse.needsOne(where, "--bootstrap-server", "--bootstrap-controller");
-        try (Cluster cluster = Tool.openEither(where)) {
+        try (ClusterClients cluster = Tool.openEither(where)) {
             switch (verb) {
                 case "describe" -> describe(terminal.out(), given, cluster);
                 case "add-controller" -> add(terminal.out(), where.get("--command-config", null), given, cluster);
@@ -56,7 +56,7 @@ final class KafkaMetadataQuorum {
                 .value("--command-config", "COMMAND_CONFIG", "settings of the connection, or of the node to add");
     }
 
-    private static Given read(Terminal terminal, String verb, List<String> words) {
+    private static Arguments read(Terminal terminal, String verb, List<String> words) {
         String usage = "kafka-metadata-quorum " + EITHER + verb + " [-h] ";
         return switch (verb) {
             case "describe" -> Argparse.read(terminal.out(),
@@ -75,7 +75,7 @@ final class KafkaMetadataQuorum {
         };
     }
 
-    private static void describe(PrintStream out, Given given, Cluster cluster) {
+    private static void describe(PrintStream out, Arguments given, ClusterClients cluster) {
         boolean status = given.has("--status");
         if (status && given.has("--replication")) {
             throw Failure.usage("Only one of --status or --replication should be specified with describe sub-command");
@@ -88,7 +88,7 @@ final class KafkaMetadataQuorum {
         else replication(out, given.has("--human-readable"), quorum);
     }
 
-    private static void status(PrintStream out, Cluster cluster, Quorum.Status quorum) {
+    private static void status(PrintStream out, ClusterClients cluster, Quorum.Status quorum) {
         var partition = quorum.partition();
         String format = "%-24s%s%n";
         out.printf(format, "ClusterId:", cluster.admin().describeCluster().clusterId());
@@ -154,12 +154,12 @@ final class KafkaMetadataQuorum {
     }
 
     /// The node that the settings in `--command-config` are of.
-    private static void add(PrintStream out, String file, Given given, Cluster cluster) {
+    private static void add(PrintStream out, String file, Arguments given, ClusterClients cluster) {
         if (file == null) {
             throw Failure.usage("You must supply the configuration file of the controller you are adding when"
                     + " using add-controller.");
         }
-        var voter = NewVoter.of(NodeOptions.properties(file));
+        var voter = NewVoter.of(SettingsFile.read(file));
         var listeners = new ArrayList<AddRaftVoterRequest.Listener>(voter.listeners());
         if (!given.has("--dry-run")) cluster.admin().quorum().add(voter.node(), voter.directory(), listeners);
         var endpoints = new ArrayList<String>();
@@ -168,7 +168,7 @@ final class KafkaMetadataQuorum {
                 + " with directory id " + voter.directory() + " and endpoints: " + String.join(", ", endpoints));
     }
 
-    private static void remove(PrintStream out, Given given, Cluster cluster) {
+    private static void remove(PrintStream out, Arguments given, ClusterClients cluster) {
         int node = (int) given.number("--controller-id", -1);
         if (node < 0) throw Failure.usage("Invalid negative --controller-id: " + node);
         Uuid directory = Uuid.parse(given.get("--controller-directory-id", ""));

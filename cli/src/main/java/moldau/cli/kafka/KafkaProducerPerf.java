@@ -13,12 +13,12 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Deliveries;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -32,14 +32,14 @@ final class KafkaProducerPerf {
     private static final String TRANSACTIONAL_ID = "transactional.id";
 
     private final PrintStream out;
-    private final Given given;
+    private final Arguments given;
     private final long intervalMs;
     private final long warmup;
     private final Latencies all;
     private Latencies steady;
     private Latencies interval;
 
-    private KafkaProducerPerf(PrintStream out, Given given) {
+    private KafkaProducerPerf(PrintStream out, Arguments given) {
         this.out = out;
         this.given = given;
         this.intervalMs = given.number("--reporting-interval", 5000);
@@ -70,14 +70,14 @@ final class KafkaProducerPerf {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(given);
         deprecated(terminal.out(), words, "--producer-props", "--command-property");
         deprecated(terminal.out(), words, "--producer.config", "--command-config");
         Map<String, String> settings = settings(given);
         String at = given.get("--bootstrap-server", settings.getOrDefault("bootstrap.servers", ""));
-        try (var cluster = new Cluster(at, settings)) {
+        try (var cluster = new ClusterClients(at, settings)) {
             cluster.awaitTopic(given.get("--topic", ""));
             try (Producer producer = cluster.producer(Map.of())) {
                 new KafkaProducerPerf(terminal.out(), given).send(producer, settings.containsKey(TRANSACTIONAL_ID));
@@ -96,7 +96,7 @@ final class KafkaProducerPerf {
                 + now + " instead.");
     }
 
-    private static void check(Given given) {
+    private static void check(Arguments given) {
         for (String each : List.of("--topic", "--num-records", "--throughput")) {
             if (!given.has(each)) throw given.grammar().misused("argument " + each + " is required");
         }
@@ -119,7 +119,7 @@ final class KafkaProducerPerf {
     }
 
     /// The file, then `key=value` words, which may follow one option in a row.
-    private static Map<String, String> settings(Given given) {
+    private static Map<String, String> settings(Arguments given) {
         Map<String, String> settings = new HashMap<>(Tool.settings(given, "--command-config", "--command-property"));
         for (String each : given.words()) {
             int equals = each.indexOf('=');

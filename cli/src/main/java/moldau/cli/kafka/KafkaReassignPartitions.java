@@ -2,12 +2,12 @@ package moldau.cli.kafka;
 
 import java.util.List;
 import java.util.Map;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 
@@ -38,10 +38,10 @@ final class KafkaReassignPartitions {
     static int run(Terminal terminal, List<String> words) {
         Grammar grammar = grammar();
         if (words.isEmpty()) throw grammar.misused("This tool helps to move topic partitions between replicas.");
-        Given given = Tool.readAny(terminal, grammar, words);
+        Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;
         String action = check(given);
-        try (Cluster cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(given)) {
             var tool = new Reassignment(terminal.out(), cluster, given);
             switch (action) {
                 case "--generate" -> tool.generate();
@@ -77,7 +77,7 @@ final class KafkaReassignPartitions {
                 .value("--bootstrap-controller", "host:port,...", "controllers, instead of brokers");
     }
 
-    private static String check(Given given) {
+    private static String check(Arguments given) {
         List<String> asked = ACTIONS.stream().filter(given::has).toList();
         if (asked.size() != 1) {
             throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS));

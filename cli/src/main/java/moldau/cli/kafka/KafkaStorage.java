@@ -9,14 +9,13 @@ import java.util.List;
 import moldau.base.LogDir;
 import moldau.base.os.OsWorld;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.MetaProperties;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
+import moldau.server.NodeStorage;
 import moldau.wire.Uuid;
 
 /// `kafka-storage.sh`: makes and shows the directories of a node.
@@ -62,14 +61,14 @@ final class KafkaStorage {
     private static int mapping(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar(MAPPING_USAGE)
                 .value("-r,--release-version", "RELEASE_VERSION", "a release; the newest by default");
-        Given given = Argparse.read(out, grammar, words);
+        Arguments given = Argparse.read(out, grammar, words);
         return given == null ? Exit.OK : FeatureTables.mapping(out, given.get("--release-version", null));
     }
 
     private static int dependencies(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar("kafka-storage feature-dependencies [-h] --feature FEATURE")
                 .value("-f,--feature", "FEATURE", "name=level; may be repeated");
-        Given given = Argparse.read(out, grammar, words, "--feature");
+        Arguments given = Argparse.read(out, grammar, words, "--feature");
         return given == null ? Exit.OK : FeatureTables.dependencies(out, given.all("--feature"));
     }
 
@@ -88,14 +87,14 @@ final class KafkaStorage {
     private static int info(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar("kafka-storage info [-h] --config CONFIG")
                 .value("-c,--config", "CONFIG", "server.properties of the node");
-        Given given = Argparse.read(out, grammar, words, "--config");
+        Arguments given = Argparse.read(out, grammar, words, "--config");
         if (given == null) return Exit.OK;
-        NodeSettings settings = settings(given);
+        NodeSettings settings = SettingsFile.ofNode(given.get("--config", ""));
         List<String> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         MetaProperties first = null;
         try (var world = new OsWorld(OsWorld.Options.standard())) {
-            for (LogDir dir : directories(world, settings).all().stream().sorted().toList()) {
+            for (LogDir dir : new NodeStorage(settings).directories(world).all().stream().sorted().toList()) {
                 if (Files.isDirectory(Path.of(dir.path()))) found.add(dir.path());
                 else problems.add(dir + " does not exist");
             }
@@ -125,20 +124,5 @@ final class KafkaStorage {
         out.println(title);
         for (String each : lines) out.println("  " + each);
         out.println();
-    }
-
-    static Directories directories(OsWorld world, NodeSettings settings) {
-        var dirs = new ArrayList<LogDir>();
-        for (String each : settings.logDirs()) dirs.add(new LogDir(each));
-        return new Directories(world, dirs, new LogDir(settings.metadataLogDir()));
-    }
-
-    /// The settings in the file of `--config`.
-    static NodeSettings settings(Given given) {
-        return switch (NodeSettings.read(NodeOptions.properties(given.get("--config", "")))) {
-            case NodeSettings.Read.Good(NodeSettings settings) -> settings;
-            case NodeSettings.Read.Bad bad ->
-                    throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", bad.message());
-        };
     }
 }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -55,10 +55,10 @@ final class KafkaTopics {
     }
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Tool.readAny(terminal, grammar(), words);
+        Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(given);
-        try (Cluster cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(given)) {
             act(terminal.out(), given, cluster);
             return Exit.OK;
         } catch (Refused | Unreachable | Failure | IllegalArgumentException e) {
@@ -67,7 +67,7 @@ final class KafkaTopics {
     }
 
     /// Which options go together.
-    private static void check(Given given) {
+    private static void check(Arguments given) {
         if (ACTIONS.stream().filter(given::has).count() != 1) {
             throw given.grammar().misused(
                     "Command must include exactly one action: --list, --describe, --create, --alter or --delete");
@@ -105,11 +105,11 @@ final class KafkaTopics {
     }
 
     /// An option that has a meaning with some actions only.
-    private static void only(Given given, String option, String... with) {
+    private static void only(Arguments given, String option, String... with) {
         Tool.conflicts(given, option, ACTIONS.stream().filter(each -> !List.of(with).contains(each)).toArray(String[]::new));
     }
 
-    private static void act(PrintStream out, Given given, Cluster cluster) {
+    private static void act(PrintStream out, Arguments given, ClusterClients cluster) {
         Admin admin = cluster.admin();
         if (given.has("--create")) {
             create(out, given, admin);
@@ -118,7 +118,8 @@ final class KafkaTopics {
         List<MetadataResponse.Topic> topics = topics(given, admin);
         if (given.has("--list")) {
             // An empty list is an empty line.
-            out.println(String.join(System.lineSeparator(), topics.stream().map(MetadataResponse.Topic::name).toList()));
+            out.println(String.join(System.lineSeparator(),
+                    topics.stream().map(MetadataResponse.Topic::name).toList()));
             return;
         }
         boolean wantsOne = given.has("--topic") || given.has("--topic-id");
@@ -141,7 +142,7 @@ final class KafkaTopics {
         }
     }
 
-    private static void create(PrintStream out, Given given, Admin admin) {
+    private static void create(PrintStream out, Arguments given, Admin admin) {
         String name = given.get("--topic", "");
         if (name.indexOf('.') >= 0 || name.indexOf('_') >= 0) {
             out.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore"
@@ -156,7 +157,7 @@ final class KafkaTopics {
         out.println("Created topic " + name + ".");
     }
 
-    private static CreateTopicsRequest.Topic wanted(String name, Given given) {
+    private static CreateTopicsRequest.Topic wanted(String name, Arguments given) {
         var configs = new ArrayList<CreateTopicsRequest.Config>();
         for (String each : given.all("--config")) {
             int equals = each.indexOf('=');
@@ -164,7 +165,8 @@ final class KafkaTopics {
                 throw Failure.usage("requirement failed: Invalid topic config:"
                         + " all configs to be added must be in the format \"key=val\".");
             }
-            configs.add(new CreateTopicsRequest.Config(each.substring(0, equals).trim(), each.substring(equals + 1).trim()));
+            configs.add(new CreateTopicsRequest.Config(each.substring(0, equals).trim(),
+                    each.substring(equals + 1).trim()));
         }
         int partitions = given.integer("--partitions", -1);
         if (given.has("--partitions") && partitions < 1) throw Failure.usage("The partitions must be greater than 0");
@@ -182,7 +184,7 @@ final class KafkaTopics {
     }
 
     /// `1:2,2:3`: the brokers of partition 0, then those of partition 1.
-    private static List<List<Integer>> assignment(Given given) {
+    private static List<List<Integer>> assignment(Arguments given) {
         var partitions = new ArrayList<List<Integer>>();
         if (!given.has("--replica-assignment")) return partitions;
         for (String partition : given.get("--replica-assignment", "").split(",")) {
@@ -199,7 +201,7 @@ final class KafkaTopics {
         return partitions;
     }
 
-    private static List<MetadataResponse.Topic> topics(Given given, Admin admin) {
+    private static List<MetadataResponse.Topic> topics(Arguments given, Admin admin) {
         Pattern wanted = given.has("--topic") ? pattern(given.get("--topic", "")) : null;
         Uuid id = given.has("--topic-id") ? Uuid.parse(given.get("--topic-id", "")) : null;
         var found = new ArrayList<MetadataResponse.Topic>();
@@ -213,7 +215,8 @@ final class KafkaTopics {
 
     /// Quotes around it do no harm, and a comma is an "or".
     static Pattern pattern(String text) {
-        String regex = text.trim().replace(',', '|').replace(" ", "").replaceAll("^[\"']+", "").replaceAll("[\"']+$", "");
+        String regex = text.trim().replace(',', '|').replace(" ", "").replaceAll("^[\"']+", "").replaceAll("[\"']+$",
+                "");
         try {
             return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
@@ -221,7 +224,7 @@ final class KafkaTopics {
         }
     }
 
-    private static void describe(PrintStream out, Given given, Admin admin, List<MetadataResponse.Topic> topics) {
+    private static void describe(PrintStream out, Arguments given, Admin admin, List<MetadataResponse.Topic> topics) {
         List<String> names = topics.stream().map(MetadataResponse.Topic::name).toList();
         if (names.isEmpty()) return;
         Map<String, List<DescribeConfigsResponse.Config>> configs = admin.configs(Admin.TOPIC, names);
@@ -230,7 +233,7 @@ final class KafkaTopics {
         }
     }
 
-    private static void describe(PrintStream out, Given given, DescribeTopicPartitionsResponse.Topic topic,
+    private static void describe(PrintStream out, Arguments given, DescribeTopicPartitionsResponse.Topic topic,
             List<DescribeConfigsResponse.Config> configs) {
         var own = new StringBuilder();
         int minIsr = 1;
@@ -260,7 +263,7 @@ final class KafkaTopics {
         }
     }
 
-    private static boolean isWanted(Given given, DescribeTopicPartitionsResponse.Partition one, int minIsr) {
+    private static boolean isWanted(Arguments given, DescribeTopicPartitionsResponse.Partition one, int minIsr) {
         int inSync = one.isrNodes().size();
         return given.has("--under-replicated-partitions") && inSync < one.replicaNodes().size()
                 || given.has("--unavailable-partitions") && one.leaderId() < 0

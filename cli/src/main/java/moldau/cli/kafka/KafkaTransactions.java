@@ -2,12 +2,12 @@ package moldau.cli.kafka;
 
 import java.util.ArrayList;
 import java.util.List;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
@@ -27,14 +27,14 @@ final class KafkaTransactions {
     static int run(Terminal terminal, List<String> words) {
         var parts = Argparse.Parts.of(words);
         boolean isHelp = parts.before().contains("-h") || parts.before().contains("--help");
-        Given where = isHelp || parts.verb().isEmpty() ? Argparse.read(terminal.out(), where(), parts.before())
+        Arguments where = isHelp || parts.verb().isEmpty() ? Argparse.read(terminal.out(), where(), parts.before())
                 : Argparse.read(terminal.out(), where(), parts.before(), "--bootstrap-server");
         if (where == null) return Exit.OK;
         String verb = parts.verb();
         if (!VERBS.contains(verb)) throw Argparse.notAmong(where.grammar(), verb, VERBS);
-        Given given = read(terminal, verb, parts.after());
+        Arguments given = read(terminal, verb, parts.after());
         if (given == null) return Exit.OK;
-        try (Cluster cluster = Tool.open(where)) {
+        try (ClusterClients cluster = Tool.open(where)) {
             TransactionStates states = cluster.admin().transactions();
             switch (verb) {
                 case "list" -> list(terminal, given, states);
@@ -57,7 +57,7 @@ final class KafkaTransactions {
                 .value("--command-config", "FILE", "settings of the connection");
     }
 
-    private static Given read(Terminal terminal, String verb, List<String> words) {
+    private static Arguments read(Terminal terminal, String verb, List<String> words) {
         return switch (verb) {
             case "list" -> Argparse.read(terminal.out(), Argparse.grammar(WHERE
                     + "list [-h] [--duration-filter DURATION_FILTER]"
@@ -99,7 +99,7 @@ final class KafkaTransactions {
         return Failure.of(Exit.FAILED, "", what + ": " + Tool.words(why));
     }
 
-    private static void list(Terminal terminal, Given given, TransactionStates states) {
+    private static void list(Terminal terminal, Arguments given, TransactionStates states) {
         var request = ListTransactionsRequest.DEFAULT
                 .withDurationFilter(given.number("--duration-filter", -1))
                 .withTransactionalIdPattern(given.get("--transactional-id-pattern", null));
@@ -137,11 +137,11 @@ final class KafkaTransactions {
                 .print(terminal.out());
     }
 
-    private static TopicPartition at(Given given) {
+    private static TopicPartition at(Arguments given) {
         return new TopicPartition(given.get("--topic", ""), given.integer("--partition", 0));
     }
 
-    private static void producers(Terminal terminal, Given given, TransactionStates states) {
+    private static void producers(Terminal terminal, Arguments given, TransactionStates states) {
         int broker = given.integer("--broker-id", TransactionStates.LEADER);
         var table = new TabbedTable("ProducerId", "ProducerEpoch", "LatestCoordinatorEpoch", "LastSequence",
                 "LastTimestamp", "CurrentTransactionStartOffset");
@@ -158,7 +158,7 @@ final class KafkaTransactions {
         table.print(terminal.out());
     }
 
-    private static void abort(Given given, TransactionStates states) {
+    private static void abort(Arguments given, TransactionStates states) {
         TopicPartition partition = at(given);
         if (!given.has("--start-offset") && !given.has("--producer-id")) {
             throw Failure.of(Exit.FAILED, "", "The transaction to abort must be identified either with --start-offset"

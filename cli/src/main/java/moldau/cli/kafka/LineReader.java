@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 

@@ -1,8 +1,8 @@
 package moldau.cli.kafka;
 
 import java.nio.ByteBuffer;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Function;
 import moldau.base.fault.Malformed;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Header;
@@ -27,7 +27,7 @@ final class LogDump {
     private String file;
     private long lastOffset = NONE_YET;
 
-    LogDump(PrintStream out, Given given, DumpFindings findings) {
+    LogDump(PrintStream out, Arguments given, DumpFindings findings) {
         this.out = out;
         this.findings = findings;
         this.contents = RecordText.chosen(given);

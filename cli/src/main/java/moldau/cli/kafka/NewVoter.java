@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.base.settings.PropertiesText;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.wire.Uuid;
 import moldau.wire.message.AddRaftVoterRequest;
 

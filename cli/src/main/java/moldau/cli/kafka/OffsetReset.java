@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.settings.SavedText;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
@@ -28,18 +28,18 @@ final class OffsetReset {
     private static final List<String> SCENARIOS = List.of("--to-offset", "--to-datetime", "--by-duration",
             "--to-earliest", "--to-latest", "--to-current", "--shift-by", "--from-file");
 
-    private final Given given;
+    private final Arguments given;
     private final Admin admin;
     private final Groups groups;
 
-    OffsetReset(Given given, Admin admin) {
+    OffsetReset(Arguments given, Admin admin) {
         this.given = given;
         this.admin = admin;
         this.groups = admin.groups();
     }
 
     /// Which options go together.
-    static void check(Terminal terminal, Given given) {
+    static void check(Terminal terminal, Arguments given) {
         if (given.has("--dry-run") && given.has("--execute")) {
             throw given.grammar().misused("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
         }

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import moldau.base.fault.Malformed;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.wire.batch.Records;
 
 /// Records of applications, read as the decoder classes of Kafka's tools do. Other classes cannot be

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
-import moldau.cli.Failure;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Failure;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -38,7 +38,7 @@ final class Readings {
     /// Prints the names of the columns, if they are wanted.
     ///
     /// @throws Failure if times cannot be printed as they are asked for, or not as often
-    Readings(PrintStream out, Given given) {
+    Readings(PrintStream out, Arguments given) {
         this.out = out;
         this.isDetailed = given.has("--show-detailed-stats");
         this.intervalMs = given.number("--reporting-interval", 5_000);

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.base.settings.SavedText;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
@@ -32,10 +32,10 @@ final class Reassignment {
     private static final long DIRECTORIES_TIMEOUT_MS = 10_000;
 
     private final PrintStream out;
-    private final Cluster cluster;
-    private final Given given;
+    private final ClusterClients cluster;
+    private final Arguments given;
 
-    Reassignment(PrintStream out, Cluster cluster, Given given) {
+    Reassignment(PrintStream out, ClusterClients cluster, Arguments given) {
         this.out = out;
         this.cluster = cluster;
         this.given = given;
@@ -171,7 +171,8 @@ final class Reassignment {
         if (!failed.isEmpty()) {
             throw Failure.of(Exit.FAILED, "", "Error reassigning partition(s):\n" + String.join("\n", failed));
         }
-        out.println("Successfully started partition reassignment" + plural(plan.size()) + " for " + sorted(plan.keySet()));
+        out.println("Successfully started partition reassignment" + plural(plan.size()) + " for "
+                + sorted(plan.keySet()));
         inside(file).begin(timeoutMs());
     }
 

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Json;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
 import moldau.client.TopicPartition;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -62,7 +62,8 @@ record ReassignmentFile(
                     while (json.nextToken() != JsonToken.END_ARRAY) directories.add(json.getString());
                 }
                 case "version" -> {
-                    if (json.getIntValue() != 1) throw refused("Not supported version field value " + json.getIntValue());
+                    if (json.getIntValue() != 1) throw refused("Not supported version field value "
+                            + json.getIntValue());
                 }
                 default -> Misspelt.check(name, "topic", "partition", "partitions", "replicas", "log_dirs", "version");
             }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import moldau.base.fault.Malformed;
-import moldau.cli.Failure;
-import moldau.cli.Grammar;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Failure;
 import moldau.client.Received;
 
 /// What `kafka-console-consumer.sh` prints of a record: Kafka's formatters, under today's names and those

@@ -1,7 +1,7 @@
 package moldau.cli.kafka;
 
 import moldau.base.fault.Malformed;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
 import moldau.wire.JsonText;
 import moldau.wire.WireReader;
 import moldau.wire.batch.Records;
@@ -17,7 +17,7 @@ interface RecordText {
     /// What the options of `kafka-dump-log.sh` ask for; the first in this order if several do.
     ///
     /// @return null if keys and values are not asked for
-    static RecordText chosen(Given given) {
+    static RecordText chosen(Arguments given) {
         if (given.has("--offsets-decoder")) return CoordinatorText.GROUPS;
         if (given.has("--transaction-log-decoder")) return CoordinatorText.TRANSACTIONS;
         if (given.has("--cluster-metadata-decoder")) return RecordText::metadata;

@@ -1,12 +1,12 @@
 package moldau.cli.kafka;
 
 import java.util.List;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Output;
-import moldau.cli.Terminal;
-import moldau.cli.Version;
 import moldau.cli.server.ServerStart;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Output;
+import moldau.cli.terminal.Terminal;
+import moldau.server.Version;
 
 /// Finds the class that does what one of Kafka's scripts does. Failures are told as Kafka tells
 /// them: the plain message, and 1.

@@ -1,21 +1,19 @@
 package moldau.cli.kafka;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import moldau.base.os.OsWorld;
 import moldau.broker.config.BrokerSettings;
-import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.replication.raft.Voter;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.server.NodeStorage;
 import moldau.state.cluster.Features;
 import moldau.wire.record.FeatureLevelRecord;
 import moldau.wire.record.MetadataRecord;
@@ -48,17 +46,17 @@ final class StorageFormat {
     }
 
     static int run(PrintStream out, List<String> words) {
-        Given given = Argparse.read(out, grammar(), words, "--cluster-id", "--config");
+        Arguments given = Argparse.read(out, grammar(), words, "--cluster-id", "--config");
         if (given == null) return Exit.OK;
         Argparse.exclude(given, "--standalone", "--no-initial-controllers", "--initial-controllers");
         String cluster = given.get("--cluster-id", "");
         if (cluster.isBlank()) throw given.grammar().misused(given.grammar().argument("--cluster-id") + ": is empty");
-        NodeSettings settings = KafkaStorage.settings(given);
+        NodeSettings settings = SettingsFile.ofNode(given.get("--config", ""));
         List<MetadataRecord> bootstrap = bootstrap(given, settings);
-        var wish = new Format.Wish(cluster, settings.nodeId(), settings.isController(),
-                quorum(given, settings), bootstrap, given.has("--ignore-formatted"));
-        try (var world = new OsWorld(OsWorld.Options.standard())) {
-            print(out, new Format(world, wish).run(KafkaStorage.directories(world, settings)), bootstrap);
+        Format.Quorum quorum = quorum(given, settings);
+        try {
+            print(out, new NodeStorage(settings).format(cluster, quorum, bootstrap, given.has("--ignore-formatted")),
+                    bootstrap);
             return Exit.OK;
         } catch (DirectoryRefused refused) {
             throw Failure.of(Exit.FAILED, "M-2008 DIRECTORY_REFUSED", refused.getMessage());
@@ -84,7 +82,7 @@ final class StorageFormat {
         }
     }
 
-    private static Format.Quorum quorum(Given given, NodeSettings settings) {
+    private static Format.Quorum quorum(Arguments given, NodeSettings settings) {
         boolean isStatic = !settings.voters().isEmpty();
         if (given.has("--standalone") && !settings.isController()) {
             throw refused("M-2021 NO_CONTROLLER", "You can only use --standalone on a controller.");
@@ -99,13 +97,7 @@ final class StorageFormat {
             String listener = settings.settings().get(BrokerSettings.CONTROLLER_LISTENER_NAMES).getFirst();
             return new Format.Quorum.Initial(InitialControllers.read(given.get("--initial-controllers", ""), listener));
         }
-        if (given.has("--standalone")) {
-            var listeners = new ArrayList<Voter.Listener>();
-            for (Listener each : settings.controllerListeners()) {
-                listeners.add(new Voter.Listener(each.name(), each.at()));
-            }
-            return new Format.Quorum.Standalone(listeners);
-        }
+        if (given.has("--standalone")) return new NodeStorage(settings).standalone();
         if (isStatic) return Format.Quorum.None.FIXED;
         if (given.has("--no-initial-controllers") || !settings.isController()) {
             return Format.Quorum.None.ELSEWHERE;
@@ -120,7 +112,7 @@ final class StorageFormat {
     }
 
     /// What the metadata log begins with.
-    private static List<MetadataRecord> bootstrap(Given given, NodeSettings settings) {
+    private static List<MetadataRecord> bootstrap(Arguments given, NodeSettings settings) {
         var levels = FormatLevels.read(given.get("--release-version", null), given.all("--feature"),
                 settings.settings().get(BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE));
         List<UserScramCredentialRecord> scrams =

@@ -3,14 +3,14 @@ package moldau.cli.kafka;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.ClientSettings;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClientSettings;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 
 /// What all of Kafka's tools that talk to a cluster have in common.
@@ -30,16 +30,16 @@ final class Tool {
     /// Reads the words; prints the help if it is asked for.
     ///
     /// @return null if nothing is left to do
-    static Given read(Terminal terminal, Grammar grammar, List<String> words) {
-        Given given = readAny(terminal, grammar, words);
+    static Arguments read(Terminal terminal, Grammar grammar, List<String> words) {
+        Arguments given = readAny(terminal, grammar, words);
         if (given != null) needs(given, "--bootstrap-server");
         return given;
     }
 
     /// As above, for tools that word it otherwise when nobody says where the cluster is.
-    static Given readAny(Terminal terminal, Grammar grammar, List<String> words) {
+    static Arguments readAny(Terminal terminal, Grammar grammar, List<String> words) {
         if (words.isEmpty()) throw grammar.misused("no options were given");
-        Given given = grammar.read(words);
+        Arguments given = grammar.read(words);
         if (!given.has("--help")) {
             warn(terminal, given);
             return given;
@@ -48,7 +48,7 @@ final class Tool {
         return null;
     }
 
-    private static void warn(Terminal terminal, Given given) {
+    private static void warn(Terminal terminal, Arguments given) {
         for (String file : FILES) {
             if (!given.grammar().has(file)) continue;
             try {
@@ -64,14 +64,14 @@ final class Tool {
     }
 
     /// @throws Failure if one of these was not given
-    static void needs(Given given, String... options) {
+    static void needs(Arguments given, String... options) {
         for (String each : options) {
             if (!given.has(each)) throw given.grammar().misused("Missing required argument \"" + label(each) + "\"");
         }
     }
 
     /// @throws Failure if `option` was given, and one of these with it
-    static void conflicts(Given given, String option, String... others) {
+    static void conflicts(Arguments given, String option, String... others) {
         if (!given.has(option)) return;
         for (String each : others) {
             if (!given.has(each)) continue;
@@ -86,32 +86,32 @@ final class Tool {
     }
 
     /// Settings of the connection: the file, then what stands on the command line.
-    static Map<String, String> settings(Given given, String file, String property) {
+    static Map<String, String> settings(Arguments given, String file, String property) {
         Map<String, String> settings = new TreeMap<>(settings(given, file));
         settings.putAll(given.pairs(property));
         return settings;
     }
 
-    static Cluster open(Given given) {
-        return new Cluster(given.get("--bootstrap-server", ""), settings(given, "--command-config"));
+    static ClusterClients open(Arguments given) {
+        return new ClusterClients(given.get("--bootstrap-server", ""), settings(given, "--command-config"));
     }
 
     /// As above, of tools that may ask the controllers instead (KIP-919).
-    static Cluster openEither(Given given) {
+    static ClusterClients openEither(Arguments given) {
         return openEither(given, "--command-config");
     }
 
     /// As above.
     ///
     /// @param file the option that names the file of the connection's settings
-    static Cluster openEither(Given given, String file) {
+    static ClusterClients openEither(Arguments given, String file) {
         Map<String, String> settings = settings(given, file);
-        return given.has("--bootstrap-server") ? new Cluster(given.get("--bootstrap-server", ""), settings)
-                : Cluster.ofControllers(given.get("--bootstrap-controller", ""), settings);
+        return given.has("--bootstrap-server") ? new ClusterClients(given.get("--bootstrap-server", ""), settings)
+                : ClusterClients.ofControllers(given.get("--bootstrap-controller", ""), settings);
     }
 
-    private static Map<String, String> settings(Given given, String file) {
-        return given.has(file) ? NodeOptions.properties(given.get(file, "")) : Map.of();
+    private static Map<String, String> settings(Arguments given, String file) {
+        return given.has(file) ? SettingsFile.read(given.get(file, "")) : Map.of();
     }
 
     /// Prints a failure as a tool does that begins its line with `title`, and says 1.

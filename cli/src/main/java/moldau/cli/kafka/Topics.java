@@ -2,7 +2,7 @@ package moldau.cli.kafka;
 
 import java.util.ArrayList;
 import java.util.List;
-import moldau.cli.Given;
+import moldau.cli.options.Arguments;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -15,7 +15,7 @@ final class Topics {
     /// All partitions named, in order.
     ///
     /// @param missing gets the topics that do not exist
-    static List<TopicPartition> named(Given given, Admin admin, List<String> missing) {
+    static List<TopicPartition> named(Arguments given, Admin admin, List<String> missing) {
         var partitions = new ArrayList<TopicPartition>();
         for (String each : given.all("--topic")) {
             int colon = each.indexOf(':');
@@ -33,12 +33,13 @@ final class Topics {
         return partitions;
     }
 
-    private static void numbers(Given given, String text, int colon, List<TopicPartition> partitions) {
+    private static void numbers(Arguments given, String text, int colon, List<TopicPartition> partitions) {
         for (String number : text.substring(colon + 1).split(",")) {
             try {
                 partitions.add(new TopicPartition(text.substring(0, colon), Integer.parseInt(number.trim())));
             } catch (NumberFormatException e) {
-                throw given.grammar().misused("Invalid partition '" + number + "' specified in topic arg '" + text + "''");
+                throw given.grammar().misused("Invalid partition '" + number + "' specified in topic arg '" + text
+                        + "''");
             }
         }
     }

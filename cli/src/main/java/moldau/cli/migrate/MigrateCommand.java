@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import moldau.base.Printable;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau migrate imports DIR [--dry-run]`: has sources use our client and streams instead of Apache Kafka's.
 public final class MigrateCommand {
@@ -41,7 +41,7 @@ public final class MigrateCommand {
     public static int run(Terminal terminal, List<String> words) {
         String what = words.isEmpty() ? "" : words.getFirst();
         if (!what.equals("imports")) throw Failure.unknownVerb("moldau migrate", what, List.of("imports"));
-        Given given = Session.read(terminal, new Grammar("moldau migrate imports DIR [--dry-run]")
+        Arguments given = Session.read(terminal, new Grammar("moldau migrate imports DIR [--dry-run]")
                 .flag("--dry-run", "says what would change, and changes nothing")
                 .flag("-h,--help", "this"), words.subList(1, words.size()));
         if (given == null) return Exit.OK;

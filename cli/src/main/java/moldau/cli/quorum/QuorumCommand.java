@@ -1,15 +1,15 @@
 package moldau.cli.quorum;
 
 import java.util.List;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
 import moldau.cli.kafka.NewVoter;
-import moldau.cli.server.NodeOptions;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Quorum;
 import moldau.wire.message.DescribeQuorumResponse;
 
@@ -29,7 +29,7 @@ public final class QuorumCommand {
     }
 
     private static int status(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau quorum status"), words);
+        Arguments given = Session.read(terminal, Session.grammar("moldau quorum status"), words);
         if (given == null) return Exit.OK;
         given.word("");
         return Session.run(terminal, given, null, cluster -> {
@@ -59,12 +59,12 @@ public final class QuorumCommand {
     }
 
     private static int join(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau quorum join -c server.properties [--dry-run]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau quorum join -c server.properties [--dry-run]")
                 .value("-c,--config", "server.properties", "of the controller that is to vote; it has to run")
                 .flag("--dry-run", "only show what would be done").flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         if (!given.has("--config")) throw given.grammar().misused("needs -c");
-        var voter = NewVoter.of(NodeOptions.properties(given.get("--config", "")));
+        var voter = NewVoter.of(SettingsFile.read(given.get("--config", "")));
         return Session.run(terminal, given, null, cluster -> {
             Quorum.Status now = cluster.admin().quorum().describe();
             String plan = "controller " + voter.node() + " becomes a voter, the "
@@ -81,7 +81,7 @@ public final class QuorumCommand {
     }
 
     private static int leave(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau quorum leave NODE [--dry-run | --yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau quorum leave NODE [--dry-run | --yes]")
                 .flag("--dry-run", "only show what would be done").flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String word = given.onlyWord("the id of a voter");
@@ -89,7 +89,7 @@ public final class QuorumCommand {
         return Session.run(terminal, given, null, cluster -> leave(terminal, given, cluster, Integer.parseInt(word)));
     }
 
-    private static int leave(Terminal terminal, Given given, Cluster cluster, int node) {
+    private static int leave(Terminal terminal, Arguments given, ClusterClients cluster, int node) {
         var voters = cluster.admin().quorum().describe().partition().currentVoters();
         DescribeQuorumResponse.ReplicaState leaving = null;
         for (var each : voters) if (each.replicaId() == node) leaving = each;

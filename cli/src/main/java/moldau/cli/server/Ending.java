@@ -3,9 +3,10 @@ package moldau.cli.server;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import moldau.base.os.OsWorld;
 import moldau.broker.Node;
-import moldau.cli.Exit;
+import moldau.cli.local.NodeFile;
+import moldau.cli.terminal.Exit;
+import moldau.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +20,12 @@ final class Ending {
     /// A node that never served has little to put in order.
     private static final int STARTING_SECONDS_MAX = 30;
 
-    private final Node node;
-    private final OsWorld world;
+    private final Server server;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    Ending(Node node, OsWorld world) {
-        this.node = node;
-        this.world = world;
+    Ending(Server server) {
+        this.server = server;
     }
 
     /// A signal from here on finds a node to stop, even one that waits for its controller.
@@ -41,6 +40,7 @@ final class Ending {
             stopping.setDaemon(true);
             stopping.start();
         }
+        Node node = server.node();
         boolean served = node.ready().isDone() && !node.ready().isCompletedExceptionally();
         int seconds = served ? SERVING_SECONDS_MAX : STARTING_SECONDS_MAX;
         try {
@@ -55,9 +55,8 @@ final class Ending {
 
     private void stop() {
         try {
-            node.stop();
-            NodeFile.remove(node.settings().metadataLogDir());
-            world.close();
+            server.close();
+            NodeFile.remove(server.node().settings().metadataLogDir());
         } catch (RuntimeException e) {
             LOG.error("The stop was not clean", e);
         } finally {

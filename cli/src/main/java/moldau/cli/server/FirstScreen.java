@@ -3,9 +3,10 @@ package moldau.cli.server;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import moldau.broker.Node;
-import moldau.broker.connection.BoundListener;
-import moldau.cli.Terminal;
-import moldau.cli.Version;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.terminal.Terminal;
+import moldau.server.Server;
+import moldau.server.Version;
 
 /// What a node that was given no file prints once clients can use it: where it is, how long it took, and
 /// what to type next.
@@ -13,23 +14,20 @@ final class FirstScreen {
     private FirstScreen() {}
 
     /// @param securing null for a node that everybody may come in to
-    /// @param tookMs until clients could use the node
-    static void print(
-            Terminal terminal, Node node, NodeConsole console, Securing securing, boolean isDevelopment, long tookMs) {
+    static void print(Terminal terminal, Server server, Securing securing, boolean isDevelopment) {
+        long tookMs = tookMs();
         PrintStream out = terminal.out();
-        String kafka = "";
-        for (BoundListener each : node.doors()) {
-            if (kafka.isEmpty() && !each.controller()) kafka = each.bound().toString();
-        }
+        Node node = server.node();
+        String kafka = server.bootstrapServers();
         String more = kafka.endsWith(":9092") ? "" : " -b " + kafka;
         String moldau = System.getenv().getOrDefault("MOLDAU_COMMAND", "moldau");
         out.println(Version.text());
         out.println("  data   " + Path.of(node.settings().logDirs().getFirst()).toAbsolutePath());
         out.println("  Kafka  " + kafka);
-        if (console.address() != null) out.println("  pages  " + console.address());
+        server.consoleAddress().ifPresent(pages -> out.println("  pages  " + pages));
         if (securing != null) user(out, securing);
         else if (!isDevelopment) out.println("  node   " + node.settings().nodeId() + ", settings in "
-                + Joining.FOLDER);
+                + NodeFolders.JOINED);
         out.println("  ready in " + tookMs + " ms");
         out.println();
         if (!isDevelopment && securing == null) {
@@ -44,20 +42,21 @@ final class FirstScreen {
             out.println("  " + moldau + " user add bob --out bob.properties" + more);
             if (securing.invites()) out.println("  " + moldau + " server invite      (for another machine)");
         }
-        out.println("  " + moldau + " server stop" + (securing != null ? " -c " + Securing.FOLDER + "/server.properties"
+        out.println("  " + moldau + " server stop"
+                + (securing != null ? " -c " + NodeFolders.SECURE + "/server.properties"
                 : whose(node.settings().metadataLogDir())));
         out.flush();
     }
 
     private static void user(PrintStream out, Securing securing) {
-        out.println("  log in by " + Securing.FOLDER + "/client.properties, as commands here do by themselves");
+        out.println("  log in by " + NodeFolders.SECURE + "/client.properties, as commands here do by themselves");
         if (securing.password().isEmpty()) return;
         out.println("  user   " + Securing.USER + ", password " + securing.password() + " (not shown again)");
     }
 
     /// What names the data of this node, if they are not where every command looks.
     private static String whose(String dir) {
-        if (Path.of(dir).equals(Path.of("moldau-data"))) return "";
+        if (Path.of(dir).equals(Path.of(NodeFolders.DEVELOPMENT))) return "";
         String path = Path.of(dir).toAbsolutePath().toString();
         boolean isPlain = path.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+@".indexOf(c) >= 0);
         return " --set log.dirs=" + (isPlain ? path : "'" + path.replace("'", "'\\''") + "'");
@@ -69,13 +68,13 @@ final class FirstScreen {
         out.println("In another terminal:");
         out.println("  " + moldau + " quorum status -b " + kafka);
         out.println("  " + moldau + " broker ls -b " + kafka);
-        out.println("  " + moldau + " server stop -c " + Joining.FOLDER + "/server.properties");
+        out.println("  " + moldau + " server stop -c " + NodeFolders.JOINED + "/server.properties");
         out.flush();
     }
 
     /// From the moment the command was typed, if the launcher told it (`moldau.began`, seconds), else
     /// from the start of the process.
-    static long tookMs() {
+    private static long tookMs() {
         String began = System.getProperty("moldau.began", "").replace(',', '.');
         long beganMs = began.isEmpty()
                 ? ProcessHandle.current().info().startInstant().map(at -> at.toEpochMilli()).orElse(0L)

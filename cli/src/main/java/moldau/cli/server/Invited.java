@@ -16,8 +16,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 
 /// A node with a token on its way into a secure cluster: the other end of [Invitations].
 final class Invited {

@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.cluster.NewNode;
+import moldau.cli.local.NewNode;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 
 /// A node of a cluster over several machines: `--listen` founds one, `--join` adds a node to it. What
 /// was decided is kept as `moldau-node/server.properties`, to be read and changed by people, and the
@@ -25,18 +26,17 @@ import moldau.cli.cluster.NewNode;
 ///
 /// The first three nodes vote on metadata, so that one may fail; those after them are brokers.
 final class Joining {
-    static final String FOLDER = "moldau-node";
     private static final int PORT = 9092;
     private static final int CONNECT_MS_MAX = 5_000;
 
-    private final Given given;
-    private final Path folder = Path.of(FOLDER);
+    private final Arguments given;
+    private final Path folder = Path.of(NodeFolders.JOINED);
 
-    Joining(Given given) {
+    Joining(Arguments given) {
         this.given = given;
     }
 
-    static boolean isMeant(Given given) {
+    static boolean isMeant(Arguments given) {
         return given.has("--join") || given.has("--listen");
     }
 
@@ -56,7 +56,7 @@ final class Joining {
         String host = given.get("--listen", "");
         int port = port(host);
         var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)), 1);
-        node.make(NewNode.randomId(), Map.of(), "--standalone");
+        node.found(Map.of(), List.of());
     }
 
     private void join() {
@@ -73,12 +73,7 @@ final class Joining {
         var controllers = new ArrayList<>(place.controllers());
         if (place.votes()) controllers.add(Place.shown(host) + ":" + (port + 1));
         var node = new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.copies());
-        if (place.votes()) {
-            node.make(place.clusterId(), Map.of("controller.quorum.auto.join.enable", "true"),
-                    "--no-initial-controllers");
-        } else {
-            node.make(place.clusterId(), Map.of());
-        }
+        node.join(place.clusterId(), Map.of());
     }
 
     private int port(String host) {

@@ -1,28 +1,21 @@
 package moldau.cli.server;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import moldau.base.fault.Malformed;
-import moldau.base.settings.PropertiesText;
 import moldau.broker.config.EnvironmentSettings;
 import moldau.broker.config.NodeSettings;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Providers;
-import moldau.cli.cluster.ClusterHere;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 
 /// Which node a command is about: a `server.properties`, changes to it, or the development node.
 ///
 /// The file comes first, then `KAFKA_*` variables, then the command line.
-public final class NodeOptions {
+final class NodeOptions {
     private NodeOptions() {}
 
     static Grammar grammar(String usage) {
@@ -34,18 +27,18 @@ public final class NodeOptions {
     }
 
     /// Whether this is the node that was told nothing.
-    static boolean isDevelopment(Given given, Map<String, String> environment) {
+    static boolean isDevelopment(Arguments given, Map<String, String> environment) {
         return file(given) == null
                 && !EnvironmentSettings.read(environment).containsKey("process.roles");
     }
 
     /// The file that is named; null without one.
-    static String file(Given given) {
+    static String file(Arguments given) {
         return given.has("-c") ? given.get("-c", "") : given.word(null);
     }
 
     /// @throws Failure if the file cannot be read or a setting is wrong
-    static NodeSettings read(Given given, Map<String, String> environment) {
+    static NodeSettings read(Arguments given, Map<String, String> environment) {
         if (given.has("--port") && !isDevelopment(given, environment)) {
             throw given.grammar().misused("--port is for a node without settings of its own;"
                     + " with them its listeners count: --set listeners=...");
@@ -54,11 +47,11 @@ public final class NodeOptions {
     }
 
     /// @param file null for the development node, unless variables say otherwise
-    static NodeSettings read(Given given, String file, Map<String, String> environment) {
+    static NodeSettings read(Arguments given, String file, Map<String, String> environment) {
         SortedMap<String, String> variables = EnvironmentSettings.read(environment);
         Map<String, String> changes = given.pairs("--set");
         Map<String, String> all = new LinkedHashMap<>();
-        if (file != null) all.putAll(properties(file));
+        if (file != null) all.putAll(SettingsFile.read(file));
         boolean isDevelopment = file == null && isDevelopment(given, environment);
         if (isDevelopment && given.has("--port")) all.putAll(atPort(given));
         all.putAll(variables);
@@ -71,7 +64,7 @@ public final class NodeOptions {
         };
     }
 
-    private static Map<String, String> atPort(Given given) {
+    private static Map<String, String> atPort(Arguments given) {
         long port = given.number("--port", 0);
         if (port < 0 || port > 65534) throw given.grammar().misused("--port is 0 to 65534");
         long next = port == 0 ? 0 : port + 1;
@@ -91,30 +84,5 @@ public final class NodeOptions {
             }
         }
         return file == null ? failure : failure.hint("change it in", file);
-    }
-
-    /// The keys and values of a file, with those that it leaves to `config.providers`.
-    ///
-    /// @throws Failure if it cannot be read
-    public static Map<String, String> properties(String file) {
-        try {
-            return Providers.filled(PropertiesText.parse(Files.readAllBytes(Path.of(file))), System.getenv());
-        } catch (NoSuchFileException e) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
-        } catch (IOException | Malformed e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE",
-                    file + " cannot be read: " + e.getMessage());
-        }
-    }
-
-    /// Where the node of this folder listens, or the cluster here, or else where a node would.
-    public static String addressOfNodeHere() {
-        for (String data : List.of("moldau-data", Joining.FOLDER + "/data", Securing.FOLDER + "/data")) {
-            NodeFile file = NodeFile.read(data);
-            boolean runs = file != null && !file.address().isEmpty() && file.process() != null;
-            if (runs) return file.address();
-        }
-        String cluster = ClusterHere.addresses();
-        return cluster.isEmpty() ? "127.0.0.1:9092" : cluster;
     }
 }

@@ -3,9 +3,9 @@ package moldau.cli.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.client.Quorum;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeQuorumResponse;
@@ -22,7 +22,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
     private static final int COPIES = 3;
 
     /// @throws Failure if the cluster does not say where its controllers are
-    static Place in(Cluster cluster) {
+    static Place in(ClusterClients cluster) {
         DescribeClusterResponse known = cluster.admin().describeCluster(true);
         Quorum.Status quorum = cluster.admin().quorum().describe();
         List<String> controllers = controllers(quorum);

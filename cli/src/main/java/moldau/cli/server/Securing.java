@@ -14,13 +14,16 @@ import java.util.stream.Stream;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Wish;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Lines;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
-import moldau.cli.cluster.NewNode;
+import moldau.cli.local.NewNode;
+import moldau.cli.local.NewUser;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.local.SecretFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.Terminal;
 
 /// A node that lets in only who has a password, and speaks to nobody in plain text: `--secure`. All that it
 /// takes is made once, in `moldau-secure/`; the same command starts the same node again. With `--join` the node becomes
@@ -33,7 +36,6 @@ import moldau.cli.cluster.NewNode;
 ///   client.properties    the first user, for our commands beside it and any Kafka client elsewhere
 /// ```
 final class Securing {
-    static final String FOLDER = "moldau-secure";
     static final String USER = "admin";
     /// Nodes share a name, so that those who come later may do what the first may.
     private static final String NODES = "node";
@@ -41,16 +43,16 @@ final class Securing {
     private static final Duration YEARS_10 = Duration.ofDays(3_650);
 
     private final Terminal terminal;
-    private final Given given;
-    private final Path folder = Path.of(FOLDER);
+    private final Arguments given;
+    private final Path folder = Path.of(NodeFolders.SECURE);
     private String password = "";
 
-    Securing(Terminal terminal, Given given) {
+    Securing(Terminal terminal, Arguments given) {
         this.terminal = terminal;
         this.given = given;
     }
 
-    static boolean isMeant(Given given) {
+    static boolean isMeant(Arguments given) {
         return given.has("--secure");
     }
 
@@ -82,8 +84,7 @@ final class Securing {
         String authority = certificates(host);
         NewUser.write(folder.resolve("client.properties"), connection(host, port, authority), USER, password);
         var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)), 1);
-        node.make(NewNode.randomId(), settings(host, port, true), "--standalone",
-                "--add-scram", "SCRAM-SHA-512=[name=" + USER + ",iterations=8192,password=" + password + "]");
+        node.found(settings(host, port, true), List.of(NewUser.credential(USER, password)));
         return file.toString();
     }
 
@@ -126,13 +127,12 @@ final class Securing {
         if (place.votes()) controllers.add(host + ":" + (port + 1));
         Map<String, String> settings = settings(host, port, place.votes());
         settings.putAll(welcome.shared());
-        if (place.votes()) settings.put("controller.quorum.auto.join.enable", "true");
         if (!welcome.user().isEmpty()) {
             NewUser.write(folder.resolve("client.properties"), connection(host, port, welcome.authority()),
                     welcome.user());
         }
-        new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.copies()).make(place.clusterId(),
-                settings, place.votes() ? new String[] {"--no-initial-controllers"} : new String[0]);
+        new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.copies())
+                .join(place.clusterId(), settings);
     }
 
     /// Not a word of the command: everybody on a machine can read those.

@@ -11,18 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.tls.Authority;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Terminal;
-import moldau.cli.cluster.NewNode;
+import moldau.cli.local.NewNode;
+import moldau.cli.local.NodeFile;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.local.SecretFile;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau server invite`: lets other nodes into the secure cluster of this folder, each by a token that is good once
 /// and for some minutes. It waits until they came.
 public final class ServerInvite {
     private static final String USAGE = "moldau server invite [-n nodes] [--minutes 15] [--out file]";
-    private static final Path FOLDER = Path.of(Securing.FOLDER);
+    private static final Path FOLDER = Path.of(NodeFolders.SECURE);
     private static final int MINUTES = 15;
     private static final int MINUTES_MAX = 1_440;
     private static final int NODES_MAX = 100;
@@ -46,7 +50,7 @@ public final class ServerInvite {
                     FOLDER + "/ca.key is not here: the first node has it")
                     .hint("invite there", "or copy the file to this node");
         }
-        this.node = NodeOptions.properties(FOLDER.resolve("server.properties").toString());
+        this.node = SettingsFile.read(FOLDER.resolve("server.properties").toString());
         NodeFile running = NodeFile.read(node.getOrDefault("log.dirs", ""));
         if (running == null || running.process() == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
@@ -62,7 +66,7 @@ public final class ServerInvite {
     }
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = new Grammar(USAGE)
+        Arguments given = new Grammar(USAGE)
                 .value("-n,--nodes", "nodes", "how many may come, 1 by default; each has a token of its own")
                 .value("--minutes", "minutes", "how long the tokens are good, " + MINUTES + " by default")
                 .value("--port", "port", "where to wait for them; else the first free one after the node's")
@@ -81,7 +85,7 @@ public final class ServerInvite {
         return new ServerInvite().invite(terminal, given, nodes, Duration.ofMinutes(minutes));
     }
 
-    private int invite(Terminal terminal, Given given, int nodes, Duration life) {
+    private int invite(Terminal terminal, Arguments given, int nodes, Duration life) {
         String clients = endpoint("SASL_SSL");
         String host = clients.substring(0, clients.lastIndexOf(':'));
         int after = Integer.parseInt(clients.substring(host.length() + 1)) + 3;
@@ -126,7 +130,7 @@ public final class ServerInvite {
     private static String user() {
         Path file = FOLDER.resolve("client.properties");
         if (!Files.isReadable(file)) return "";
-        return NodeOptions.properties(file.toString()).getOrDefault("sasl.jaas.config", "");
+        return SettingsFile.read(file.toString()).getOrDefault("sasl.jaas.config", "");
     }
 
     private String endpoint(String listener) {

@@ -3,15 +3,10 @@ package moldau.cli.server;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
-import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
-import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.connection.BoundListener;
@@ -19,11 +14,15 @@ import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.NewerMetadata;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
-import moldau.cli.Version;
+import moldau.cli.local.NodeFile;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.server.EndpointRefused;
+import moldau.server.Server;
+import moldau.server.Version;
 import org.slf4j.LoggerFactory;
 
 /// `moldau server start [-c server.properties | --listen host | --join host:port] [--set key=value]`: a
@@ -32,16 +31,13 @@ public final class ServerStart {
     private static final String USAGE = "moldau server start"
             + " [-c server.properties | --secure | --listen host | --join host:port] [--set key=value]";
 
-    /// A start within this time needs no watching.
-    private static final int QUICK_MS = 2_000;
-
     private ServerStart() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = NodeOptions.grammar(USAGE)
-                .value("--listen", "host", "found a cluster that other machines can join, in ./" + Joining.FOLDER)
+        Arguments given = NodeOptions.grammar(USAGE)
+                .value("--listen", "host", "found a cluster that other machines can join, in ./" + NodeFolders.JOINED)
                 .flag("--secure", "let in only who has a password, by TLS; the first user is made in ./"
-                        + Securing.FOLDER)
+                        + NodeFolders.SECURE)
                 .value("--join", "host:port", "join the cluster of that node; the same again starts it again;"
                         + " with --secure where `moldau server invite` says")
                 .value("--token-file", "file", "the token of that invitation, which is asked for else")
@@ -59,15 +55,9 @@ public final class ServerStart {
         if (isMade) file = securing != null ? securing.properties() : new Joining(given).properties();
         NodeSettings settings = NodeOptions.read(given, file, environment);
         log(environment, !isTold, settings);
-        NodeConsole.check(settings);
-        var world = new OsWorld(options(settings));
-        Started started = start(world, settings, file, environment.getOrDefault("CLUSTER_ID", ""));
-        Node node = started.node();
-        remember(node);
-        long tookMs = FirstScreen.tookMs();
-        NodeConsole console = started.console() != null ? started.console() : console(node);
-        if (!isTold) FirstScreen.print(terminal, node, console, securing, isDevelopment, tookMs);
-        RuntimeException why = node.broken().join();
+        Server server = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""));
+        if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment);
+        RuntimeException why = server.node().broken().join();
         throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node cannot go on: " + why.getMessage());
     }
 
@@ -80,47 +70,16 @@ public final class ServerStart {
         for (String each : settings.warnings()) log.warn(each);
     }
 
-    private static OsWorld.Options options(NodeSettings settings) {
-        OsWorld.Options options = OsWorld.Options.standard()
-                .withWorkers(settings.settings().get(BrokerSettings.NUM_IO_THREADS));
-        var loops = settings.settings().find(BrokerSettings.MOLDAU_LOOPS);
-        return loops.isPresent() ? options.withLoops(loops.get()) : options;
-    }
-
-    /// @param console null if the node was ready before there was need for one
-    private record Started(Node node, NodeConsole console) {}
-
-    private static NodeConsole console(Node node) {
-        NodeConsole console = NodeConsole.start(node);
-        Runtime.getRuntime().addShutdownHook(new Thread(console::close, "stop console"));
-        return console;
-    }
-
-    /// Who watches over a start that takes long must see that it lives.
-    private static NodeConsole consoleIfSlow(Node node) {
-        try {
-            node.ready().get(QUICK_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException slow) {
-            return console(node);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            LoggerFactory.getLogger(ServerStart.class).debug("The start failed", e);
-        }
-        return null;
-    }
-
-    private static Started start(OsWorld world, NodeSettings settings, String file, String clusterId) {
+    private static Server start(NodeSettings settings, String file, String clusterId) {
         Ending ending = null;
         try {
-            Node node = Node.launch(world, settings, clusterId);
-            ending = new Ending(node, world);
+            Server server = Server.launch(settings, clusterId);
+            ending = new Ending(server);
             ending.onSignal();
-            NodeConsole console = consoleIfSlow(node);
-            return new Started(node.awaitReady(), console);
+            remember(server.awaitReady().node());
+            return server;
         } catch (RuntimeException e) {
             if (ending != null) ending.run();
-            else world.close();
             throw explained(e instanceof CompletionException && e.getCause() instanceof RuntimeException it
                     ? it : e, settings, file);
         }
@@ -142,12 +101,22 @@ public final class ServerStart {
             case DiskFault fault -> Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", fault.getMessage())
                     .hint("look at", dirs);
             case SettingsRefused refused -> NodeOptions.wrong(refused.complaints(), file);
+            case EndpointRefused refused -> explained(refused);
             case DirectoryRefused refused -> Failure.of(Exit.FAILED, "M-2008 DIRECTORY_REFUSED",
                     refused.getMessage());
             case NodeRefused refused -> Failure.of(Exit.FAILED, "M-2024 NODE_REFUSED", refused.getMessage());
             case NewerMetadata newer -> Failure.of(Exit.FAILED, "M-2025 NEWER_METADATA", newer.getMessage());
             default -> e;
         };
+    }
+
+    private static Failure explained(EndpointRefused refused) {
+        Failure failure = Failure.of(Exit.FAILED, switch (refused.reason()) {
+            case UNPROTECTED -> "M-2013 OPEN_CONSOLE";
+            case NO_ADDRESS -> "M-2014 NO_ADDRESS";
+        }, refused.getMessage());
+        refused.remedies().forEach(failure::hint);
+        return failure;
     }
 
     private static void remember(Node node) {

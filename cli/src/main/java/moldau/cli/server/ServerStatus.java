@@ -6,11 +6,12 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import moldau.broker.config.NodeSettings;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Terminal;
+import moldau.cli.local.NodeFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau server status`: whether a node runs on the data here, where it listens and since when.
 public final class ServerStatus {
@@ -20,7 +21,7 @@ public final class ServerStatus {
     private ServerStatus() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = NodeOptions.grammar(USAGE)
+        Arguments given = NodeOptions.grammar(USAGE)
                 .value("-o,--output", "json", "a line of JSON")
                 .read(words);
         if (given.has("--help")) {

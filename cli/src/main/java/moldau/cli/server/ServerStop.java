@@ -5,10 +5,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import moldau.broker.config.NodeSettings;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Terminal;
+import moldau.cli.local.NodeFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau server stop`: asks the node to end in good order, and waits until it did.
 public final class ServerStop {
@@ -17,7 +18,7 @@ public final class ServerStop {
     private ServerStop() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = NodeOptions.grammar(USAGE)
+        Arguments given = NodeOptions.grammar(USAGE)
                 .value("--timeout", "seconds", "how long to wait for its end, 120 by default")
                 .read(words);
         if (given.has("--help")) {
@@ -48,7 +49,7 @@ public final class ServerStop {
     /// The node that a command is about.
     ///
     /// @throws Failure if none runs on the data, or it is not the one at the port that was given
-    static NodeFile running(Given given, NodeSettings settings) {
+    static NodeFile running(Arguments given, NodeSettings settings) {
         NodeFile file = NodeFile.read(settings.metadataLogDir());
         if (file == null || file.process() == null) throw notRunning(settings);
         if (!given.has("--port") || file.listensAt(given.number("--port", 0))) return file;

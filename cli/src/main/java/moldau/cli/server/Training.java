@@ -12,15 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.base.os.OsWorld;
-import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.connection.BoundListener;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Terminal;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.server.Server;
 
 /// `moldau train COMMAND...`, hidden: a node in a temporary folder does what `COMMAND HOST:PORT` asks of it,
 /// so that the JVM learns which classes a start needs and keeps them ready (`-XX:AOTCacheOutput`, JEP 514).
@@ -67,16 +65,14 @@ public final class Training {
     }
 
     private static int serve(Path folder, List<String> command) throws IOException, InterruptedException {
-        var words = List.of("--port", "0", "--set", "log.dirs=" + folder.resolve("data"));
+        var words = List.of("--port", "0", "--set", "log.dirs=" + folder.resolve("data"),
+                "--set", "moldau.http.listeners=");
         var given = NodeOptions.grammar("").read(words);
         NodeSettings settings = NodeOptions.read(given, Map.of());
-        try (var world = new OsWorld(OsWorld.Options.standard())) {
-            Node node = Node.start(world, settings, "");
+        try (Server server = Server.start(settings)) {
             var visit = new ArrayList<>(command);
-            for (BoundListener each : node.doors()) if (!each.controller()) visit.add(each.bound().toString());
-            int exit = new ProcessBuilder(visit).inheritIO().start().waitFor();
-            node.stop();
-            return exit;
+            visit.add(server.bootstrapServers());
+            return new ProcessBuilder(visit).inheritIO().start().waitFor();
         }
     }
 

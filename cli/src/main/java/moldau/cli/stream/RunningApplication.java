@@ -7,9 +7,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.fault.Malformed;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.group.Census;
@@ -29,7 +29,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
             List.of("-subscription-registration-topic", "-subscription-response-topic");
 
     /// Applications that run or have left topics of their own, by their ids.
-    static List<RunningApplication> all(Cluster cluster) {
+    static List<RunningApplication> all(ClusterClients cluster) {
         List<String> groups = groups(cluster);
         List<String> topics = topics(cluster);
         List<RunningApplication> found = new ArrayList<>();
@@ -41,7 +41,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
     }
 
     /// @throws Failure if there is no such application
-    static RunningApplication named(Cluster cluster, String id) {
+    static RunningApplication named(ClusterClients cluster, String id) {
         List<String> groups = groups(cluster);
         RunningApplication found = groups.contains(id)
                 ? of(cluster.admin().groups(), id, groups, topics(cluster)) : null;
@@ -52,13 +52,13 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
                 .hint("all applications", "moldau stream ls");
     }
 
-    private static List<String> groups(Cluster cluster) {
+    private static List<String> groups(ClusterClients cluster) {
         return cluster.admin().groups().list(List.of(), List.of()).stream()
                 .filter(each -> each.protocolType().isEmpty() || each.protocolType().equals("consumer"))
                 .map(ListGroupsResponse.Group::groupId).toList();
     }
 
-    private static List<String> topics(Cluster cluster) {
+    private static List<String> topics(ClusterClients cluster) {
         return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
     }
 

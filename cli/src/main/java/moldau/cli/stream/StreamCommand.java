@@ -1,8 +1,8 @@
 package moldau.cli.stream;
 
 import java.util.List;
-import moldau.cli.Failure;
-import moldau.cli.Terminal;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau stream ls|describe|topology|reset`.
 public final class StreamCommand {

@@ -3,14 +3,14 @@ package moldau.cli.stream;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
 import moldau.cli.group.GroupRow;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.streams.engine.group.Census;
 import moldau.streams.engine.task.Filling;
 
@@ -20,7 +20,7 @@ final class StreamDescribe {
     private StreamDescribe() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau stream describe NAME [--tasks] [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau stream describe NAME [--tasks] [-o json]")
                 .flag("-t,--tasks", "each task, who runs it and how far it is")
                 .value("-o,--output", "json", "a line of JSON for each task"), words);
         if (given == null) return Exit.OK;
@@ -44,7 +44,7 @@ final class StreamDescribe {
         });
     }
 
-    private static void summary(Terminal terminal, Cluster cluster, RunningApplication application, int tasks) {
+    private static void summary(Terminal terminal, ClusterClients cluster, RunningApplication application, int tasks) {
         Census census = application.census();
         terminal.out().println(application.id() + ": " + application.state() + ", instances "
                 + census.processes().size() + ", threads " + census.threads() + ", tasks " + tasks

@@ -1,27 +1,27 @@
 package moldau.cli.stream;
 
 import java.util.List;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau stream ls`: applications, whether they run, and how far behind they are.
 final class StreamList {
     private StreamList() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau stream ls [-o json|name]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau stream ls [-o json|name]")
                 .value("-o,--output", "json|name", "a line of JSON each, or names only"), words);
         if (given == null) return Exit.OK;
         given.word("");
         return Session.run(terminal, given, null, cluster -> list(terminal, given.get("-o", ""), cluster));
     }
 
-    private static int list(Terminal terminal, String output, Cluster cluster) {
+    private static int list(Terminal terminal, String output, ClusterClients cluster) {
         List<RunningApplication> all = RunningApplication.all(cluster);
         var table = new Table("APPLICATION", "STATE", "INSTANCES", "THREADS", "TASKS", "LAG");
         for (RunningApplication each : all) {

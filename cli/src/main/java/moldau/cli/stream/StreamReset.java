@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -25,13 +25,13 @@ final class StreamReset {
     private StreamReset() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(USAGE).flag("-y,--yes", "do not ask"), words);
+        Arguments given = Session.read(terminal, Session.grammar(USAGE).flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the id of an application");
         return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name));
     }
 
-    private static int reset(Terminal terminal, Given given, Cluster cluster, String name) {
+    private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
         RunningApplication application = RunningApplication.named(cluster, name);
         if (!application.state().equals("Empty")) {
             throw Failure.of(Exit.FAILED, "M-1068 NON_EMPTY_GROUP", "instances of '" + name + "' are running")

@@ -3,10 +3,10 @@ package moldau.cli.stream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
 
 /// `moldau stream topology`: draws a program, and tells what its next version would lose.
 final class StreamTopology {
@@ -18,7 +18,7 @@ final class StreamTopology {
     private StreamTopology() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(USAGE)
+        Arguments given = Session.read(terminal, Session.grammar(USAGE)
                 .flag("--mermaid", "in the notation of Mermaid, which many pages draw"), words);
         if (given == null) return Exit.OK;
         List<String> named = given.words();
@@ -44,7 +44,7 @@ final class StreamTopology {
         });
     }
 
-    private static void draw(Terminal terminal, Given given, TopologyText topology) {
+    private static void draw(Terminal terminal, Arguments given, TopologyText topology) {
         if (given.has("--mermaid")) new MermaidDrawing(terminal.out()).draw(topology);
         else new TreeDrawing(terminal.out()).draw(topology);
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
 import moldau.cli.group.GroupRow;
+import moldau.cli.session.ClusterClients;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.group.Census;
@@ -20,7 +20,7 @@ import moldau.streams.processor.TaskId;
 /// @param filling how far its stores are before it can run; null if it runs
 record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, List<GroupRow> inputs,
         Filling filling) {
-    static List<TaskRow> of(Cluster cluster, RunningApplication application) {
+    static List<TaskRow> of(ClusterClients cluster, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = inputs(cluster, application);
         Map<TopicPartition, Groups.Committed> committed = cluster.admin().groups().committed(application.id());
         Map<TaskId, TaskRow> rows = new TreeMap<>();
@@ -40,7 +40,7 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
     }
 
     /// Everything the application reads.
-    static Map<TopicPartition, GroupRow> inputs(Cluster cluster, RunningApplication application) {
+    static Map<TopicPartition, GroupRow> inputs(ClusterClients cluster, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = new TreeMap<>();
         for (GroupRow each : GroupRow.of(cluster, cluster.admin().groups().describe(application.id()))) {
             inputs.put(each.partition(), each);

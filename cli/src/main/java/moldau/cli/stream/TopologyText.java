@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.settings.SavedText;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 
 /// A topology as `Topology.describe()` prints it, of our library or of Kafka Streams.
 record TopologyText(List<Part> parts) {

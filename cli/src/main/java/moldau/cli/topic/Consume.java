@@ -8,15 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Output;
-import moldau.cli.Session;
-import moldau.cli.Stopping;
-import moldau.cli.Terminal;
-import moldau.cli.Waiting;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Output;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
@@ -32,7 +32,7 @@ public final class Consume {
     private Consume() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau consume TOPIC..."
+        Arguments given = Session.read(terminal, Session.grammar("moldau consume TOPIC..."
                 + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition] [-g group] [-f format | -o json]")
                 .flag("--from-beginning", "from the first record on")
                 .flag("--latest", "what comes from now on; this is the default")
@@ -52,7 +52,7 @@ public final class Consume {
         return Session.run(terminal, given, wanted.only(), cluster -> consume(terminal, given, cluster, wanted));
     }
 
-    private static Span span(Given given) {
+    private static Span span(Arguments given) {
         Span span = given.has("--from-beginning") ? Span.BEGINNING : Span.LATEST;
         for (String each : given.all("--output")) {
             if (!each.equals("json")) span = Span.parse(each, System.currentTimeMillis(), given.grammar());
@@ -61,7 +61,7 @@ public final class Consume {
     }
 
     /// What would have to be passed over is not taken.
-    private static void check(Given given) {
+    private static void check(Arguments given) {
         given.exclude("--from-beginning", "--latest");
         given.exclude("--exit", "--follow");
         given.exclude("--group", "--partition");
@@ -79,7 +79,7 @@ public final class Consume {
         if (given.number("--max", 1) < 0) throw given.grammar().misused("--max is at least 0");
     }
 
-    private static int consume(Terminal terminal, Given given, Cluster cluster, Wanted wanted) {
+    private static int consume(Terminal terminal, Arguments given, ClusterClients cluster, Wanted wanted) {
         Span span = span(given);
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
@@ -95,7 +95,7 @@ public final class Consume {
         return Exit.OK;
     }
 
-    private static void alone(Reading reading, Given given, Cluster cluster, List<String> topics, Span span,
+    private static void alone(Reading reading, Arguments given, ClusterClients cluster, List<String> topics, Span span,
             Map<String, String> settings) {
         Admin admin = cluster.admin();
         var partitions = new ArrayList<TopicPartition>();
@@ -131,7 +131,7 @@ public final class Consume {
 
     /// Where to stop in each partition; null to go on.
     private static Map<TopicPartition, Long> to(
-            Given given, Admin admin, List<TopicPartition> partitions, Span span) {
+            Arguments given, Admin admin, List<TopicPartition> partitions, Span span) {
         if (span.to() == null && !given.has("--exit")) return null;
         Map<TopicPartition, Long> to = span.to() == null
                 ? new TreeMap<>() : Span.offsets(admin, partitions, span.to());
@@ -141,7 +141,7 @@ public final class Consume {
         return to;
     }
 
-    private static void asMember(Reading reading, Given given, Cluster cluster, Wanted wanted, Span span,
+    private static void asMember(Reading reading, Arguments given, ClusterClients cluster, Wanted wanted, Span span,
             Map<String, String> settings) {
         if (wanted.pattern() == null) wanted.words().forEach(cluster::topic);
         settings.put("group.id", given.get("--group", ""));
@@ -239,7 +239,7 @@ public final class Consume {
         void print(Received record);
     }
 
-    private static Printer printer(PrintStream out, Given given) {
+    private static Printer printer(PrintStream out, Arguments given) {
         if (given.has("--format")) {
             Format format = Format.parse(given.get("--format", ""), given.grammar());
             return record -> format.print(out, record);

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import moldau.cli.Grammar;
+import moldau.cli.options.Grammar;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 

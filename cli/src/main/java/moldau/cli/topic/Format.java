@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import moldau.cli.Grammar;
-import moldau.cli.Json;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Json;
 import moldau.client.Received;
 import moldau.wire.batch.Header;
 

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Json;
-import moldau.cli.Nearest;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Spelling;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
@@ -79,7 +79,7 @@ final class JsonEvents {
     private static Failure unknown(long number, String name) {
         Failure failure = misfit(number, "has '" + name + "', which is no field of an event");
         for (String each : FIELDS) if (each.equalsIgnoreCase(name)) return failure.hint("did you mean", each);
-        String nearest = Nearest.to(name, FIELDS);
+        String nearest = Spelling.to(name, FIELDS);
         return nearest.isEmpty() ? failure.hint("there are", String.join(", ", FIELDS))
                 : failure.hint("did you mean", nearest);
     }

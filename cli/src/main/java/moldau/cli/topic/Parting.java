@@ -2,14 +2,14 @@ package moldau.cli.topic;
 
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import moldau.cli.Given;
-import moldau.cli.Lines;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Lines;
 
 /// Where one event of an input ends and the next begins.
 ///
 /// @param delimiter null for the ends of lines, empty if all of it is one event
 record Parting(byte[] delimiter) {
-    static Parting of(Given given) {
+    static Parting of(Arguments given) {
         given.exclude("--whole", "--delimiter", "--json");
         if (given.has("--whole")) return new Parting(new byte[0]);
         if (!given.has("--delimiter")) return new Parting(null);

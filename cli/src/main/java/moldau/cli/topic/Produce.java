@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Lines;
-import moldau.cli.Progress;
-import moldau.cli.Session;
-import moldau.cli.Terminal;
-import moldau.cli.Waiting;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.wire.batch.Header;
@@ -37,8 +37,9 @@ public final class Produce {
     private Produce() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(
-                "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n'] [-D delimiter | --whole | --json] [file...]")
+        Arguments given = Session.read(terminal, Session.grammar(
+                "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n']"
+                        + " [-D delimiter | --whole | --json] [file...]")
                 .value("-k,--key", "key", "the key of every event")
                 .value("-H,--header", "name=value", "a header of every event")
                 .value("-p,--partition", "number", "the partition; by default the key decides")
@@ -61,7 +62,7 @@ public final class Produce {
         });
     }
 
-    private static long produce(Terminal terminal, Given given, Cluster cluster, String topic) {
+    private static long produce(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
         var events = new Events(given, topic);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
@@ -71,7 +72,7 @@ public final class Produce {
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
             if (files.isEmpty()) return pump(producer, events, parting, terminal.in());
             long count = 0;
-            try (var progress = new Progress(terminal, bytes(files))) {
+            try (var progress = new ProgressLine(terminal, bytes(files))) {
                 var read = new AtomicLong();
                 for (String file : files) count += pump(producer, events, parting, file, done ->
                         progress.at(read.addAndGet(done)));
@@ -128,11 +129,12 @@ public final class Produce {
             throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is text in UTF-16")
                     .hint("turn it into UTF-8", "iconv -f UTF-16 -t UTF-8");
         }
-        boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb && line[2] == (byte) 0xbf;
+        boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb
+                && line[2] == (byte) 0xbf;
         return isMarked ? Arrays.copyOfRange(line, 3, line.length) : line;
     }
 
-    private static Map<String, String> settings(Given given) {
+    private static Map<String, String> settings(Arguments given) {
         String codec = given.get("--compression", "none");
         if (!CODECS.contains(codec)) {
             throw given.grammar().misused("--compression is one of " + String.join(", ", CODECS));
@@ -152,7 +154,7 @@ public final class Produce {
         private final boolean isJson;
         private final boolean emptyIsNull;
 
-        Events(Given given, String topic) {
+        Events(Arguments given, String topic) {
             this.topic = topic;
             String text = given.get("--key", null);
             key = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
@@ -170,7 +172,7 @@ public final class Produce {
         }
 
         /// What would have to be passed over is not taken.
-        private void check(Given given) {
+        private void check(Arguments given) {
             for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
             if (format == null) return;
             if (format.has('k')) given.exclude("--key", "--format");

@@ -8,8 +8,8 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Durations;
-import moldau.cli.Grammar;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Durations;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 
@@ -103,7 +103,8 @@ public record Span(Point from, Point to) {
                 starts.forEach((each, start) -> found.put(each, Math.max(start, offset)));
             }
             case Point.Start(long plus) -> admin.offsets(partitions, Admin.EARLIEST)
-                    .forEach((each, start) -> found.put(each, plus > Long.MAX_VALUE - start ? Long.MAX_VALUE : start + plus));
+                    .forEach((each, start) -> found.put(each, plus > Long.MAX_VALUE - start ? Long.MAX_VALUE : start
+                            + plus));
             case Point.End(long minus) -> {
                 Map<TopicPartition, Long> starts = minus == 0
                         ? Map.of() : admin.offsets(partitions, Admin.EARLIEST);

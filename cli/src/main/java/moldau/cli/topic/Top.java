@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import moldau.cli.Cluster;
-import moldau.cli.Durations;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Progress;
-import moldau.cli.Session;
-import moldau.cli.Stopping;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.console.api.Outlook;
 
 /// `moldau top`: how much is written, which topics are hot and which groups are behind, anew every two seconds.
@@ -35,7 +35,7 @@ public final class Top {
     private Top() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau top [--once] [-n 10] [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau top [--once] [-n 10] [-o json]")
                 .flag("--once", "one look of two seconds, as plain text")
                 .value("-n,--lines", "count", "topics and groups to show; 10")
                 .value("-o,--output", "json", "a line of JSON for each topic and group; with --once"), words);
@@ -47,7 +47,7 @@ public final class Top {
                 isJson || given.has("--once") || !terminal.outIsPerson()));
     }
 
-    private static int look(Terminal terminal, Cluster cluster, int lines, boolean isJson, boolean isOnce) {
+    private static int look(Terminal terminal, ClusterClients cluster, int lines, boolean isJson, boolean isOnce) {
         var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of("auto.offset.reset", "earliest")));
         outlook.next();
         try (Stopping stopping = Stopping.onSignal()) {
@@ -89,7 +89,7 @@ public final class Top {
                 + now.topics().size() + " topics, " + now.groups().size() + " groups, " + now.brokers() + " brokers");
         var topics = new Table("TOPIC", "RECORDS/S", "SIZE");
         for (Outlook.Topic each : now.topics().stream().limit(lines).toList()) {
-            topics.row(each.name(), number(each.perSecond()), each.bytes() < 0 ? "-" : Progress.size(each.bytes()));
+            topics.row(each.name(), number(each.perSecond()), each.bytes() < 0 ? "-" : ProgressLine.size(each.bytes()));
         }
         if (!now.topics().isEmpty()) {
             out.println();

@@ -6,16 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import moldau.cli.Cluster;
-import moldau.cli.Durations;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Grammar;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.wire.message.CreateTopicsResponse;
@@ -54,20 +53,20 @@ public final class Topic {
                 .value("-c,--set,--config", "key=value", "a setting of the topic");
     }
 
-    private static Map<String, String> configs(Given given) {
+    private static Map<String, String> configs(Arguments given) {
         Map<String, String> configs = new LinkedHashMap<>();
         if (given.has("--compact")) configs.put("cleanup.policy", "compact");
         if (given.has("--retention")) {
             String retention = given.get("--retention", "");
             configs.put("retention.ms", retention.equals("forever") ? "-1"
-                    : Long.toString(Durations.ms(retention, given.grammar())));
+                    : Long.toString(given.durationMs("--retention")));
         }
         configs.putAll(given.pairs("--config"));
         return configs;
     }
 
     private static int create(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, settings(Session.grammar(
+        Arguments given = Session.read(terminal, settings(Session.grammar(
                 "moldau topic create NAME... [-p 3] [-r 1] [--retention 7d] [--compact] [-c key=value]"))
                 .value("-r,--replicas", "count", "how many copies")
                 .flag("--dry-run", "only check"), words);
@@ -81,7 +80,7 @@ public final class Topic {
         });
     }
 
-    private static void create(PrintStream out, Cluster cluster, Given given, String name) {
+    private static void create(PrintStream out, ClusterClients cluster, Arguments given, String name) {
         var wanted = new Admin.NewTopic(name, given.integer("--partitions", -1),
                 given.small("--replicas", -1), configs(given));
         CreateTopicsResponse.Topic made = cluster.admin().createTopic(wanted, given.has("--dry-run"));
@@ -97,7 +96,7 @@ public final class Topic {
     }
 
     private static int describe(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau topic describe NAME [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau topic describe NAME [-o json]")
                 .value("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a topic");
@@ -107,7 +106,7 @@ public final class Topic {
         });
     }
 
-    private static void describe(PrintStream out, Cluster cluster, String name, boolean isJson) {
+    private static void describe(PrintStream out, ClusterClients cluster, String name, boolean isJson) {
         MetadataResponse.Topic topic = cluster.topic(name);
         Admin admin = cluster.admin();
         var partitions = new ArrayList<TopicPartition>();
@@ -169,7 +168,7 @@ public final class Topic {
     }
 
     private static int alter(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, settings(Session.grammar(
+        Arguments given = Session.read(terminal, settings(Session.grammar(
                 "moldau topic alter NAME [-p 6] [--retention 7d] [-c key=value] [--unset key]"))
                 .value("--unset", "key", "back to the default"), words);
         if (given == null) return Exit.OK;
@@ -200,7 +199,7 @@ public final class Topic {
     }
 
     private static int delete(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau topic delete NAME... [--yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau topic delete NAME... [--yes]")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("needs the name of a topic");

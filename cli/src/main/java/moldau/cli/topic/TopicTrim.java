@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -21,7 +21,7 @@ final class TopicTrim {
     private TopicTrim() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar(
+        Arguments given = Session.read(terminal, Session.grammar(
                 "moldau topic trim NAME --before offset [-p partition] [--dry-run | --yes]")
                 .value("--before", "offset", "the first that stays: 42, end, -10, @-7d or @2026-11-01")
                 .value("-p,--partition", "number", "only this partition")
@@ -35,7 +35,7 @@ final class TopicTrim {
         return Session.run(terminal, given, name, cluster -> trim(terminal, given, cluster, name, span.from()));
     }
 
-    private static int trim(Terminal terminal, Given given, Cluster cluster, String name, Span.Point point) {
+    private static int trim(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span.Point point) {
         Admin admin = cluster.admin();
         List<TopicPartition> partitions = given.has("--partition")
                 ? List.of(new TopicPartition(name, given.integer("--partition", 0, 0)))

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.wire.message.MetadataResponse;
@@ -20,7 +20,7 @@ public final class Topics {
     private Topics() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau topics [--all] [-o json|name]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau topics [--all] [-o json|name]")
                 .flag("-a,--all", "also internal topics")
                 .value("-o,--output", "json|name", "a line of JSON each, or names only"), words);
         if (given == null) return Exit.OK;
@@ -28,7 +28,7 @@ public final class Topics {
         return Session.run(terminal, given, null, cluster -> list(terminal, given, cluster));
     }
 
-    private static int list(Terminal terminal, Given given, Cluster cluster) {
+    private static int list(Terminal terminal, Arguments given, ClusterClients cluster) {
         var topics = new ArrayList<MetadataResponse.Topic>();
         for (MetadataResponse.Topic each : cluster.admin().topics()) {
             if (given.has("--all") || !each.isInternal()) topics.add(each);
@@ -64,7 +64,7 @@ public final class Topics {
     }
 
     /// Offsets in use: compaction and transactions leave some without a record.
-    private static Map<String, Long> records(Cluster cluster, List<MetadataResponse.Topic> topics) {
+    private static Map<String, Long> records(ClusterClients cluster, List<MetadataResponse.Topic> topics) {
         Map<String, Long> counts = new TreeMap<>();
         var led = new ArrayList<TopicPartition>();
         for (MetadataResponse.Topic topic : topics) {

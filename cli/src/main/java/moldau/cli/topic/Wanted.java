@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import moldau.cli.Cluster;
-import moldau.cli.Grammar;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
 import moldau.wire.message.MetadataResponse;
 
 /// The topics that a command line names. A word that begins with `^` is a regular expression for whole names.
@@ -34,7 +34,7 @@ record Wanted(List<String> words, Pattern pattern) {
     }
 
     /// Their names now.
-    List<String> names(Cluster cluster, Grammar grammar) {
+    List<String> names(ClusterClients cluster, Grammar grammar) {
         if (pattern == null) return words;
         List<String> names = cluster.admin().topics().stream()
                 .filter(each -> !each.isInternal())

@@ -2,14 +2,13 @@ package moldau.cli.transaction;
 
 import java.io.PrintStream;
 import java.util.List;
-import moldau.cli.Durations;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Json;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.client.TransactionStates;
 import moldau.wire.message.DescribeTransactionsResponse;
 import moldau.wire.message.ListTransactionsRequest;
@@ -33,13 +32,13 @@ public final class TransactionCommand {
     }
 
     private static int list(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau txn ls [--open] [--longer 5m] [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau txn ls [--open] [--longer 5m] [-o json]")
                 .flag("--open", "only those that have not ended")
                 .value("--longer", "5m", "only those that began longer ago")
                 .value("-o,--output", "json", "a line of JSON each"), words);
         if (given == null) return Exit.OK;
         given.word("");
-        long longerMs = given.has("--longer") ? Durations.ms(given.get("--longer", ""), given.grammar()) : -1;
+        long longerMs = given.has("--longer") ? given.durationMs("--longer") : -1;
         var request = ListTransactionsRequest.DEFAULT.withDurationFilter(longerMs)
                 .withStateFilters(given.has("--open") || longerMs >= 0 ? OPEN : List.of());
         return Session.run(terminal, given, null, cluster -> {
@@ -62,7 +61,7 @@ public final class TransactionCommand {
     }
 
     private static int describe(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau txn describe ID [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau txn describe ID [-o json]")
                 .value("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
@@ -107,7 +106,7 @@ public final class TransactionCommand {
     }
 
     private static int abort(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau txn abort ID [--yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau txn abort ID [--yes]")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import moldau.base.settings.Secret;
-import moldau.cli.Cluster;
-import moldau.cli.Exit;
-import moldau.cli.Failure;
-import moldau.cli.Given;
-import moldau.cli.Session;
-import moldau.cli.Table;
-import moldau.cli.Terminal;
 import moldau.cli.acl.Rules;
-import moldau.cli.server.NewUser;
-import moldau.cli.server.SecretFile;
+import moldau.cli.local.NewUser;
+import moldau.cli.local.SecretFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
 import moldau.wire.ScramMechanism;
 
 /// `moldau user add|ls|rm`: who may log in by SCRAM.
@@ -36,7 +36,7 @@ public final class UserCommand {
     }
 
     private static int add(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau user add NAME [--out bob.properties]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau user add NAME [--out bob.properties]")
                 .value("--password-file", "file", "its first line, instead of a random password")
                 .value("--out", "file", "write what the user's clients need"), words);
         if (given == null) return Exit.OK;
@@ -63,7 +63,7 @@ public final class UserCommand {
     }
 
     private static int list(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau user ls"), words);
+        Arguments given = Session.read(terminal, Session.grammar("moldau user ls"), words);
         if (given == null) return Exit.OK;
         given.word("");
         return Session.run(terminal, given, null, cluster -> {
@@ -82,14 +82,14 @@ public final class UserCommand {
     }
 
     private static int remove(Terminal terminal, List<String> words) {
-        Given given = Session.read(terminal, Session.grammar("moldau user rm NAME [--yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau user rm NAME [--yes]")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a user");
         return Session.run(terminal, given, null, cluster -> remove(terminal, given, cluster, name));
     }
 
-    private static int remove(Terminal terminal, Given given, Cluster cluster, String name) {
+    private static int remove(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
         Map<ScramMechanism, Integer> known = cluster.admin().users().describe(List.of(name)).get(name);
         if (known == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2026 NO_SUCH_USER", "nobody called '" + name + "' can log in")

@@ -2,7 +2,7 @@ package moldau.cli.topic;
 
 import moldau.base.sim.Decoder;
 import moldau.cli.Fuzzing;
-import moldau.cli.Grammar;
+import moldau.cli.options.Grammar;
 
 /// What people write where events are read and sent.
 public final class EventsFuzz {

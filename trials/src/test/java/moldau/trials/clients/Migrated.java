@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import javax.tools.ToolProvider;
 import moldau.cli.Main;
-import moldau.cli.Terminal;
+import moldau.cli.terminal.Terminal;
 
 /// The twin of a program of this package: its source after `moldau migrate imports`, compiled.
 final class Migrated {

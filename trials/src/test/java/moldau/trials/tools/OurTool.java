@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.Main;
-import moldau.cli.Terminal;
+import moldau.cli.terminal.Terminal;
 
 /// Our tool of the same name, in this process.
 final class OurTool {

@@ -1,0 +1,117 @@
+package moldau.cli.local;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.fault.Malformed;
+import moldau.base.settings.PropertiesText;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+
+/// Values that a file of settings leaves to other places (KIP-297, KIP-421), so that secrets need not stand
+/// in it:
+///
+/// ```text
+///   config.providers=file,env
+///   config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+///   config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+///   ssl.key.password=${file:/etc/secrets.properties:key}
+///   sasl.jaas.config=${env:JAAS}
+/// ```
+///
+/// The three providers of Kafka are here; no class is loaded. What comes over the wire is never looked up:
+/// a client could read files with it (T34).
+public final class ConfigProviders {
+    private static final String LIST = "config.providers";
+    private static final String KAFKAS = "org.apache.kafka.common.config.provider.";
+    private static final Pattern PLACE = Pattern.compile("\\$\\{([^}:]*):(?:([^}]*?):)?([^}:]*)}");
+
+    private final Map<String, String> given;
+    private final Map<String, String> environment;
+
+    private ConfigProviders(Map<String, String> given, Map<String, String> environment) {
+        this.given = given;
+        this.environment = environment;
+    }
+
+    /// Finds a value by a path, empty if there was none, and a key.
+    private interface Provider {
+        String value(String path, String key);
+    }
+
+    /// The same settings with values in their places, and without those of the providers.
+    ///
+    /// @throws Failure naming the setting, never a value, if a provider or what it is asked for is not there
+    public static Map<String, String> filled(Map<String, String> given, Map<String, String> environment) {
+        String names = given.getOrDefault(LIST, "").strip();
+        if (names.isEmpty()) return given;
+        var providers = new ConfigProviders(given, environment);
+        var known = new LinkedHashMap<String, Provider>();
+        for (String name : names.split("\\s*,\\s*")) known.put(name, providers.provider(name));
+        var filled = new LinkedHashMap<String, String>();
+        given.forEach((key, text) -> {
+            if (!key.equals(LIST) && !key.startsWith(LIST + ".")) filled.put(key, fill(key, text, known));
+        });
+        return filled;
+    }
+
+    private static String fill(String key, String text, Map<String, Provider> known) {
+        Matcher places = PLACE.matcher(text);
+        var filled = new StringBuilder();
+        while (places.find()) {
+            Provider provider = known.get(places.group(1));
+            String path = places.group(2) == null ? "" : places.group(2);
+            String value = provider == null ? places.group() : provider.value(path, places.group(3));
+            if (value == null) {
+                throw wrong(key + " asks for " + places.group() + ", which is not there");
+            }
+            places.appendReplacement(filled, Matcher.quoteReplacement(value));
+        }
+        return places.appendTail(filled).toString();
+    }
+
+    private Provider provider(String name) {
+        String prefix = LIST + "." + name + ".";
+        String type = given.getOrDefault(prefix + "class", "").strip();
+        List<Path> roots = List.of(given.getOrDefault(prefix + "param.allowed.paths", "").split(",")).stream()
+                .map(String::strip).filter(each -> !each.isEmpty())
+                .map(each -> Path.of(each).toAbsolutePath().normalize()).toList();
+        return switch (type) {
+            case KAFKAS + "EnvVarConfigProvider" -> variables(given.get(prefix + "param.allowlist.pattern"));
+            case KAFKAS + "FileConfigProvider" -> (path, key) -> read(roots, Path.of(path),
+                    bytes -> PropertiesText.parse(bytes).get(key));
+            case KAFKAS + "DirectoryConfigProvider" -> (path, key) -> read(roots, Path.of(path, key),
+                    bytes -> new String(bytes, StandardCharsets.UTF_8));
+            default -> throw wrong(prefix + "class is " + (type.isEmpty() ? "missing" : type)
+                    + "; there are EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of " + KAFKAS
+                    + "*, and no plug-ins");
+        };
+    }
+
+    private Provider variables(String allowed) {
+        Pattern names = Pattern.compile(allowed == null ? ".*" : allowed);
+        return (_, key) -> names.matcher(key).matches() ? environment.get(key) : null;
+    }
+
+    /// @param roots below which files may be; anywhere if empty
+    private static String read(List<Path> roots, Path file, Function<byte[], String> find) {
+        Path plain = file.toAbsolutePath().normalize();
+        if (!roots.isEmpty() && roots.stream().noneMatch(plain::startsWith)) return null;
+        try {
+            return find.apply(Files.readAllBytes(plain));
+        } catch (IOException | Malformed e) {
+            throw wrong("the file " + plain + ", which settings refer to, cannot be read");
+        }
+    }
+
+    private static Failure wrong(String why) {
+        return Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", why);
+    }
+}

@@ -1,0 +1,34 @@
+package moldau.cli.local;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// `moldau` as a process: how another one is started, and how a node is known among those of this machine.
+public final class Launcher {
+    private static final String PACKAGE = "moldau.cli";
+    /// As `bin/launch.sh` names it to Java.
+    private static final String ENTRY_POINT = PACKAGE + ".Main";
+
+    private Launcher() {}
+
+    /// The launcher we were started by, or Java as this process has it.
+    static List<String> command() {
+        String home = System.getenv("MOLDAU_HOME");
+        if (home != null && Files.isExecutable(Path.of(home, "moldau"))) return List.of(home + "/moldau");
+        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms32m", "-Xmx256m",
+                "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
+                "-cp", System.getProperty("java.class.path"), ENTRY_POINT);
+    }
+
+    /// Whether these are the arguments of `java … Main [kafka-server-start | server start | -c …] …`.
+    public static boolean isNode(String[] arguments) {
+        int main = List.of(arguments).indexOf(ENTRY_POINT);
+        if (main < 0) return false;
+        String first = main + 1 < arguments.length ? arguments[main + 1] : "";
+        String second = main + 2 < arguments.length ? arguments[main + 2] : "";
+        return first.isEmpty() || first.startsWith("-") || first.endsWith(".properties")
+                || first.equals("kafka-server-start")
+                || first.equals("server") && second.equals("start");
+    }
+}

@@ -1,0 +1,152 @@
+package moldau.cli.local;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import moldau.base.fault.DiskFault;
+import moldau.broker.metadata.DirectoryRefused;
+import moldau.broker.metadata.Format;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.replication.raft.VoterSet;
+import moldau.server.NodeStorage;
+import moldau.state.cluster.Bootstrap;
+import moldau.state.cluster.Features;
+import moldau.wire.Uuid;
+import moldau.wire.record.UserScramCredentialRecord;
+
+/// A node of a cluster that is about to be made: its settings and its empty directory.
+///
+/// @param folder gets `server.properties` and `data/`
+/// @param votes whether it is a controller too, and not a broker alone
+/// @param host where it listens, and what others are told
+/// @param port of clients; controllers are at the next one
+/// @param controllers `host:port` of those to ask for the quorum
+/// @param copies replicas of new topics and of the internal ones
+public record NewNode(
+        Path folder, int id, boolean votes, String host, int port, List<String> controllers, int copies) {
+    private static final int PORT_MAX = 65_000;
+
+    static String randomId() {
+        var id = UUID.randomUUID();
+        return Uuid.random(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+    }
+
+    /// The first of two ports in a row that nobody listens at.
+    ///
+    /// @throws Failure if there are none from `from` on
+    public static int freePorts(String host, int from) {
+        for (int port = from; port < PORT_MAX; port += 2) {
+            if (isFree(host, port) && isFree(host, port + 1)) return port;
+        }
+        throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "no free ports at " + host + " from " + from + " on");
+    }
+
+    private static boolean isFree(String host, int port) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(InetAddress.getByName(host), port), 1);
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    public Path properties() {
+        return folder.resolve("server.properties");
+    }
+
+    /// Where controllers reach this one.
+    public String controller() {
+        return shown() + ":" + (port + 1);
+    }
+
+    private String shown() {
+        return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+    }
+
+    private SortedMap<String, String> settings(Map<String, String> more) {
+        String replicas = Integer.toString(copies);
+        String inSync = Integer.toString(Math.min(2, copies));
+        String clients = "PLAINTEXT://" + shown() + ":" + port;
+        var settings = new TreeMap<String, String>();
+        settings.put("node.id", Integer.toString(id));
+        settings.put("process.roles", votes ? "broker,controller" : "broker");
+        settings.put("listeners", votes ? clients + ",CONTROLLER://" + controller() : clients);
+        settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        settings.put("controller.listener.names", "CONTROLLER");
+        settings.put("controller.quorum.bootstrap.servers", String.join(",", controllers));
+        settings.put("controller.quorum.fetch.timeout.ms", "1000");
+        settings.put("controller.quorum.election.timeout.ms", "500");
+        settings.put("controller.quorum.request.timeout.ms", "1000");
+        settings.put("broker.heartbeat.interval.ms", "250");
+        settings.put("broker.session.timeout.ms", "1000");
+        settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
+        settings.put("auto.create.topics.enable", "false");
+        settings.put("group.initial.rebalance.delay.ms", "0");
+        settings.put("default.replication.factor", replicas);
+        settings.put("min.insync.replicas", inSync);
+        settings.put("offsets.topic.replication.factor", replicas);
+        settings.put("transaction.state.log.replication.factor", replicas);
+        settings.put("transaction.state.log.min.isr", inSync);
+        settings.put("share.coordinator.state.topic.replication.factor", replicas);
+        settings.put("share.coordinator.state.topic.min.isr", inSync);
+        settings.putAll(more);
+        return settings;
+    }
+
+    /// Makes the first node of a cluster, which is its only voter.
+    ///
+    /// @param more settings that beat those of every new node
+    /// @param users who can log in from the start
+    public void found(Map<String, String> more, List<UserScramCredentialRecord> users) {
+        NodeStorage storage = write(more);
+        format(storage, randomId(), storage.standalone(), users);
+    }
+
+    /// Makes one of several nodes that found a cluster together.
+    void foundWith(String clusterId, VoterSet voters) {
+        format(write(Map.of()), clusterId, new Format.Quorum.Initial(voters), List.of());
+    }
+
+    /// Makes a node of a cluster that is there.
+    ///
+    /// @param more settings that beat those of every new node
+    public void join(String clusterId, Map<String, String> more) {
+        var all = new TreeMap<>(more);
+        if (votes) all.put("controller.quorum.auto.join.enable", "true");
+        format(write(all), clusterId, Format.Quorum.None.ELSEWHERE, List.of());
+    }
+
+    private NodeStorage write(Map<String, String> more) {
+        var lines = new ArrayList<String>();
+        settings(more).forEach((key, value) -> lines.add(key + "=" + value));
+        try {
+            Files.createDirectories(folder);
+            Files.write(properties(), lines);
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", folder + ": " + e.getMessage());
+        }
+        return new NodeStorage(SettingsFile.ofNode(properties().toString()));
+    }
+
+    private void format(
+            NodeStorage storage, String clusterId, Format.Quorum quorum, List<UserScramCredentialRecord> users) {
+        var bootstrap = new ArrayList<>(Bootstrap.atFormat(Features.METADATA_LATEST));
+        bootstrap.addAll(users);
+        try {
+            storage.format(clusterId, quorum, bootstrap, false);
+        } catch (DirectoryRefused | DiskFault e) {
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "node " + id + " was not formatted: "
+                    + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package moldau.cli.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import moldau.base.fault.Malformed;
+import moldau.base.settings.PropertiesText;
+import moldau.broker.config.NodeSettings;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+
+/// A file of properties that somebody named: a node's, or a client's.
+public final class SettingsFile {
+    private SettingsFile() {}
+
+    /// Its keys and values, with those that it leaves to `config.providers`.
+    ///
+    /// @throws Failure if it cannot be read
+    public static Map<String, String> read(String file) {
+        try {
+            return ConfigProviders.filled(PropertiesText.parse(Files.readAllBytes(Path.of(file))), System.getenv());
+        } catch (NoSuchFileException e) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
+        } catch (IOException | Malformed e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// A `server.properties`, as it stands.
+    ///
+    /// @throws Failure if it cannot be read or a setting is wrong
+    public static NodeSettings ofNode(String file) {
+        return switch (NodeSettings.read(read(file))) {
+            case NodeSettings.Read.Good(NodeSettings settings) -> settings;
+            case NodeSettings.Read.Bad bad -> throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", bad.message());
+        };
+    }
+}

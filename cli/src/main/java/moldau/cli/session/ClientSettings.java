@@ -1,0 +1,55 @@
+package moldau.cli.session;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import moldau.base.settings.SettingTable;
+import moldau.cli.terminal.Spelling;
+import moldau.client.config.AdminSettings;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.config.ProducerSettings;
+
+/// Tells of settings of the connection that will change nothing: a slip of the pen, or what our clients do
+/// not have. It is no error, for files are shared with other programs.
+public final class ClientSettings {
+    private static final List<SettingTable> TABLES =
+            List.of(ProducerSettings.TABLE, ConsumerSettings.TABLE, AdminSettings.TABLE);
+    private static final Map<String, String> WITHOUT_EFFECT = Map.of(
+            "config.providers", "values are taken as they stand",
+            "interceptor.classes", "no classes are loaded",
+            "metric.reporters", "no classes are loaded",
+            "transactional.id", "it writes outside of transactions",
+            "transaction.two.phase.commit.enable", "it writes outside of transactions",
+            "group.remote.assignor", "the classic protocol assigns in the group");
+
+    private ClientSettings() {}
+
+    /// @param kind what the line begins with
+    public static void warn(PrintStream err, String kind, Map<String, String> settings) {
+        for (var each : settings.entrySet()) {
+            String key = each.getKey();
+            String why = WITHOUT_EFFECT.get(key);
+            if (why != null && !each.getValue().isBlank()) {
+                err.println(kind + " " + key + " has no effect in this command: " + why);
+            } else if (TABLES.stream().noneMatch(table -> table.has(key))) {
+                String nearest = nearest(key);
+                err.println(kind + " Unknown setting " + key
+                        + (nearest.isEmpty() ? "" : ", did you mean " + nearest + "?"));
+            }
+        }
+    }
+
+    /// The same for properties of what reads lines or prints records.
+    public static void warn(PrintStream err, Map<String, String> properties, List<String> known) {
+        for (String each : properties.keySet()) {
+            if (known.contains(each)) continue;
+            String nearest = Spelling.to(each, known);
+            err.println("WARN Unknown property " + each + (nearest.isEmpty() ? "" : ", did you mean " + nearest + "?"));
+        }
+    }
+
+    private static String nearest(String key) {
+        for (SettingTable each : TABLES) if (!each.nearest(key).isEmpty()) return each.nearest(key);
+        return "";
+    }
+}

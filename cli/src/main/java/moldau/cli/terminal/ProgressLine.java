@@ -1,0 +1,66 @@
+package moldau.cli.terminal;
+
+import java.io.PrintStream;
+import java.util.Locale;
+
+/// How far long work is, on one line of a terminal that is gone when it is done. Who reads a file or a pipe instead
+/// is told nothing, and neither is who waits less than a second.
+public final class ProgressLine implements AutoCloseable {
+    private static final int WIDTH = 24;
+    private static final long FIRST_NANOS = 1_000_000_000L;
+    private static final long STEP_NANOS = 200_000_000L;
+    static final String CLEAR = "\r\u001b[K";
+
+    /// Null where no person reads it.
+    private final PrintStream err;
+    private final long total;
+    private final long beganNanos = System.nanoTime();
+    private long drawnNanos;
+    private boolean isDrawn;
+
+    /// @param bytes to be done in all; 0 if that is not known
+    public ProgressLine(Terminal terminal, long bytes) {
+        this.err = terminal.errIsPerson() && bytes > 0 ? terminal.err() : null;
+        this.total = bytes;
+        this.drawnNanos = beganNanos + FIRST_NANOS - STEP_NANOS;
+    }
+
+    /// Callable as often as one likes.
+    public void at(long done) {
+        if (err == null) return;
+        long now = System.nanoTime();
+        if (now - drawnNanos < STEP_NANOS) return;
+        drawnNanos = now;
+        isDrawn = true;
+        err.print(CLEAR + text(Math.min(done, total), total, (now - beganNanos) / 1_000_000));
+        err.flush();
+    }
+
+    static String text(long done, long total, long tookMs) {
+        int full = (int) (done * (double) WIDTH / total);
+        String left = done == 0 ? "" : ", " + Durations.text((long) (tookMs * ((double) total / done - 1))) + " left";
+        return String.format(Locale.ROOT, "%s%s %3d %%  %s of %s%s", "█".repeat(full), "░".repeat(WIDTH - full),
+                (int) (done * 100.0 / total), size(done), size(total), left);
+    }
+
+    /// In steps of a thousand.
+    public static String size(long bytes) {
+        if (bytes < 1_000) return bytes + " B";
+        int step = Math.min(5, (int) Math.log10(bytes) / 3);
+        double value = bytes / Math.pow(1_000, step);
+        return String.format(Locale.ROOT, value < 10 ? "%.1f %cB" : "%.0f %cB", value, " kMGTP".charAt(step));
+    }
+
+    @Override
+    public void close() {
+        clear();
+    }
+
+    /// Takes the line away, for another one.
+    public void clear() {
+        if (!isDrawn) return;
+        err.print(CLEAR);
+        err.flush();
+        isDrawn = false;
+    }
+}

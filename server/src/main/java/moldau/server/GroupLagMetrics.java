@@ -1,0 +1,87 @@
+package moldau.server;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.console.api.GroupLag;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The lag of groups, under the names of kafka_exporter, which has been giving it to those who watch Apache
+/// Kafka. It takes questions to other brokers: where they are slow to answer it is left out for once, and
+/// everything else is told.
+final class GroupLagMetrics {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupLagMetrics.class);
+    private static final long PATIENCE_MS = 4_000;
+    private static final long FRESH_NANOS = 2_000_000_000L;
+    private static final Executor THREADS = task -> Thread.ofVirtual().name("group lag").start(task);
+
+    private static final Metric OFFSET = group("current_offset", "Where the group goes on reading");
+    private static final Metric LAG = group("lag", "Records that the group has not read yet");
+    private static final Metric SECONDS = group(
+            "lag_seconds", "How long ago the first record was written that the group has not read yet");
+    private static final Metric LEFT = group("retention_left_seconds",
+            "How long until retention may delete the first record that the group has not read yet");
+
+    private final Supplier<List<GroupLag.Row>> lag;
+    private CompletableFuture<List<GroupLag.Row>> asked;
+    private long askedNanos;
+    /// The last answer was late: nobody waits for the next one, and who comes after it has it.
+    private volatile boolean isLate;
+
+    GroupLagMetrics(GroupLag lag) {
+        this.lag = lag::rows;
+    }
+
+    private static Metric group(String name, String help) {
+        return Metric.attribute("kafka", "consumergroup", name, help);
+    }
+
+    /// Who asks while another one waits, or just after, gets the same answer.
+    private synchronized CompletableFuture<List<GroupLag.Row>> ask() {
+        boolean isOver = asked != null && asked.isDone() && System.nanoTime() - askedNanos > FRESH_NANOS;
+        if (asked == null || isOver) {
+            askedNanos = System.nanoTime();
+            asked = CompletableFuture.supplyAsync(lag, THREADS);
+        }
+        return asked;
+    }
+
+    private List<GroupLag.Row> rows() throws InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture<List<GroupLag.Row>> answer = ask();
+        try {
+            List<GroupLag.Row> rows = answer.get(isLate ? 0 : PATIENCE_MS, TimeUnit.MILLISECONDS);
+            isLate = false;
+            return rows;
+        } catch (TimeoutException late) {
+            isLate = true;
+            throw late;
+        }
+    }
+
+    void tell(Readings to) {
+        try {
+            for (GroupLag.Row each : rows()) {
+                String[] tags = {"consumergroup", each.group(), "topic", each.partition().topic(),
+                        "partition", Integer.toString(each.partition().partition())};
+                to.value(OFFSET, each.offset(), tags);
+                to.value(LAG, each.records(), tags);
+                if (each.behindMs() >= 0) to.value(SECONDS, each.behindMs() / 1e3, tags);
+                if (each.leftMs() >= 0) to.value(LEFT, each.leftMs() / 1e3, tags);
+            }
+        } catch (TimeoutException late) {
+            LOG.debug("The lag of groups is not known in time");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | CompletionException e) {
+            LOG.debug("The lag of groups is not known", e);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package moldau.server;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import moldau.base.settings.Settings;
+import moldau.broker.Node;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SecurityProtocol;
+import moldau.console.Console;
+import moldau.console.api.Apis;
+import moldau.console.api.Cluster;
+import moldau.console.api.GroupLag;
+import moldau.console.api.Pulse;
+import moldau.console.api.Sessions;
+import moldau.console.http.HttpListener;
+import moldau.console.http.Routes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What a node in this process answers over HTTP: the console, metrics and health; without the role broker
+/// no console. A node without all that is a whole node: what keeps it from starting is told and does no more
+/// harm.
+final class HttpEndpoints implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
+
+    private static final String HTTP = BrokerSettings.MOLDAU_HTTP_LISTENERS.key();
+    private static final String METRICS = BrokerSettings.MOLDAU_METRICS_LISTENERS.key();
+
+    private final String address;
+    private final List<AutoCloseable> parts;
+
+    /// @param address of the pages; null if there are none
+    private HttpEndpoints(String address, List<AutoCloseable> parts) {
+        this.address = address;
+        this.parts = parts;
+    }
+
+    /// Refuses what would let anybody in, before the node starts.
+    static void check(NodeSettings node) {
+        Settings settings = node.settings();
+        String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
+        if (!others.isEmpty()) address(METRICS, others, false);
+        String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
+        if (wanted.isEmpty()) return;
+        URI address = address(HTTP, wanted, true);
+        var clients = new NodeClients(node);
+        boolean hasCertificate = node.isBroker() && clients.guarded() != null
+                && clients.guarded().protocol() == SecurityProtocol.SASL_SSL;
+        if (isEncrypted(address) && !hasCertificate) {
+            throw open(wanted, address.getHost(), "asks for TLS, which takes a listener of SASL_SSL: its certificate"
+                    + " is the console's, and its users log in here");
+        }
+        if (isHere(address) || isEncrypted(address)) return;
+        throw node.isBroker() && clients.guarded() != null
+                ? open(wanted, address.getHost(), "would send passwords in plain text")
+                        .remedy("encrypted", HTTP + "=https://" + address.getHost() + ":" + port(address))
+                : open(wanted, address.getHost(), "would let everybody who reaches it write and delete: without a"
+                        + " listener where users log in, the console asks nobody who they are");
+    }
+
+    private static EndpointRefused open(String wanted, String host, String why) {
+        return new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, HTTP + "=" + wanted + " " + why)
+                .remedy("only this machine", HTTP + "=http://127.0.0.1:9080")
+                .remedy("metrics for others", METRICS + "=http://" + host + ":9404")
+                .remedy("from elsewhere", "ssh -L 9080:127.0.0.1:9080 " + host)
+                .remedy("no console", HTTP + "=");
+    }
+
+    /// Whether only this machine reaches it.
+    private static boolean isHere(URI address) {
+        String host = address.getHost();
+        return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
+    }
+
+    private static boolean isEncrypted(URI address) {
+        return address.getScheme().equals("https");
+    }
+
+    private static URI address(String key, String wanted, boolean mayBeEncrypted) {
+        try {
+            URI address = URI.create(wanted.strip());
+            boolean isKnown = "http".equals(address.getScheme())
+                    || mayBeEncrypted && "https".equals(address.getScheme());
+            boolean isWhole = isKnown && address.getHost() != null;
+            if (isWhole) return address;
+        } catch (IllegalArgumentException e) {
+            LOG.debug("No address: {}", wanted, e);
+        }
+        throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS, key + "=" + wanted + " is no address")
+                .remedy("such as", key + "=http://127.0.0.1:9080");
+    }
+
+    /// Begins to answer, if the settings want it. The node may still be starting.
+    static HttpEndpoints start(Node node) {
+        Settings settings = node.settings().settings();
+        var clients = new NodeClients(node.settings());
+        var parts = new ArrayList<AutoCloseable>();
+        var own = new Cluster(() -> clients.ofNode(node), null);
+        parts.add(own);
+        boolean isBroker = node.settings().isBroker();
+        var monitoring = new MonitoringRoutes(node.vitals(),
+                isBroker ? new GroupLagMetrics(new GroupLag(own, node.settings().nodeId())) : null);
+        parts.addFirst(JmxMetrics.offer(monitoring::readings));
+        String pages = null;
+        String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
+        if (!wanted.isEmpty()) {
+            URI address = address(HTTP, wanted, true);
+            boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
+            try {
+                if (isBroker && (clients.guarded() != null || clients.open() != null)) {
+                    Console console = console(node, clients, address, mayMove, monitoring, parts);
+                    parts.addFirst(console);
+                    pages = console.address();
+                    LOG.info("The console is at {}", pages);
+                } else {
+                    if (isBroker) LOG.warn("There are no pages: clients are known by certificates or tickets only");
+                    parts.addFirst(listen(address, mayMove, monitoring.answerOn(new Routes())));
+                }
+            } catch (IOException e) {
+                LOG.warn("There is no console: {}", e.getMessage());
+            }
+        }
+        String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
+        if (!others.isEmpty()) {
+            try {
+                parts.addFirst(listen(address(METRICS, others, false), false, monitoring.answerAll()));
+            } catch (IOException e) {
+                LOG.error("Metrics and health are not served: {}", e.getMessage());
+            }
+        }
+        return new HttpEndpoints(pages, parts);
+    }
+
+    private static Console console(Node node, NodeClients clients, URI address, boolean mayMove,
+            MonitoringRoutes monitoring, List<AutoCloseable> parts) throws IOException {
+        var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
+        Function<Cluster, Routes> apis = cluster -> Apis.of(cluster, Version.text(), List.of(), pulse);
+        // Whoever is on this machine and let in by a listener without a log-in needs none here.
+        boolean asks = clients.open() == null || !isHere(address);
+        Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;
+        var place = new HttpListener.Place(address.getHost(), port(address), mayMove, tls);
+        if (asks) {
+            var sessions = new Sessions((user, password) -> clients.ofUser(node, user, password), apis);
+            Routes routes = new Routes();
+            if (isHere(address)) monitoring.answerOn(routes);
+            else monitoring.answerHealth(routes);
+            return Console.start(place, sessions.answerOn(routes), sessions);
+        }
+        var cluster = new Cluster(() -> clients.ofAnybody(node), null);
+        parts.add(cluster);
+        return Console.start(place, monitoring.answerOn(apis.apply(cluster)), null);
+    }
+
+    private static HttpListener listen(URI address, boolean mayMove, Routes routes) throws IOException {
+        HttpListener listener = HttpListener.start(address.getHost(), port(address), mayMove, routes);
+        LOG.info("Metrics and health are at {}", listener.address());
+        return listener;
+    }
+
+    private static int port(URI address) {
+        return address.getPort() < 0 ? Console.PORT : address.getPort();
+    }
+
+    /// Of the pages; null if there are none.
+    String address() {
+        return address;
+    }
+
+    @Override
+    public void close() {
+        for (AutoCloseable each : parts) {
+            try {
+                each.close();
+            } catch (Exception e) {
+                LOG.warn("{} did not close: {}", each, e.getMessage());
+            }
+        }
+    }
+}

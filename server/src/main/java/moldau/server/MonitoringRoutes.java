@@ -1,0 +1,78 @@
+package moldau.server;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import moldau.base.metrics.Exposition;
+import moldau.base.metrics.Readings;
+import moldau.base.metrics.Recent;
+import moldau.broker.Vitals;
+import moldau.console.http.Answerer;
+import moldau.console.http.Call;
+import moldau.console.http.Routes;
+
+/// What those ask who watch over a node:
+///
+/// ```text
+///   GET /metrics   everything that is counted, for Prometheus
+///   GET /health    200, or 503 and what is wrong, a line for each
+///   GET /ready     200, or 503 and why clients should not be sent here yet
+/// ```
+final class MonitoringRoutes {
+    private final Vitals vitals;
+    private final GroupLagMetrics groups;
+    private final ProcessMetrics process = new ProcessMetrics();
+    private final Recent recent = new Recent();
+
+    /// @param groups null without the role broker
+    MonitoringRoutes(Vitals vitals, GroupLagMetrics groups) {
+        this.vitals = vitals;
+        this.groups = groups;
+    }
+
+    /// For pages of this node only, as everything beside it.
+    Routes answerOn(Routes routes) {
+        return answerHealth(routes.get("/metrics", this::metrics));
+    }
+
+    /// Where names of topics and groups are for users only.
+    Routes answerHealth(Routes routes) {
+        return routes.get("/health", said(vitals::ailments, "well"))
+                .get("/ready", said(vitals::hindrances, "ready"));
+    }
+
+    /// For everybody who reaches it, under whatever name.
+    Routes answerAll() {
+        return new Routes().open("GET", "/metrics", this::metrics)
+                .open("GET", "/health", said(vitals::ailments, "well"))
+                .open("GET", "/ready", said(vitals::hindrances, "ready"));
+    }
+
+    /// Everything that is counted here and of the process.
+    Readings readings() {
+        Readings readings = vitals.readings();
+        process.tell(readings);
+        return readings;
+    }
+
+    private void metrics(Call call) throws IOException {
+        Readings readings = readings();
+        process.tellMachine(readings);
+        if (groups != null) groups.tell(readings);
+        String text = Exposition.text(readings, recent, System.nanoTime());
+        call.send(200, Exposition.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private interface Question {
+        List<String> answer();
+    }
+
+    private static Answerer said(Question question, String fine) {
+        return call -> {
+            List<String> found = question.answer();
+            call.with("Cache-Control", "no-store");
+            if (found.isEmpty()) call.text(200, fine + "\n");
+            else call.text(503, String.join("\n", found) + "\n");
+        };
+    }
+}

@@ -1,0 +1,244 @@
+package moldau.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import moldau.base.Endpoint;
+import moldau.base.settings.Settings;
+import moldau.base.tls.TlsIdentity;
+import moldau.broker.Node;
+import moldau.broker.config.AccessSettings;
+import moldau.broker.config.Listener;
+import moldau.broker.config.ListenerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SecurityProtocol;
+import moldau.broker.connection.BoundListener;
+import moldau.client.config.AdminSettings;
+import moldau.console.api.Cluster;
+import moldau.wire.sasl.Credentials;
+import moldau.wire.sasl.Jaas;
+import moldau.wire.sasl.JaasFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// How clients in the node's own process come to its cluster: the node itself, by the listener that brokers use
+/// among themselves and as what it is there; and people who look at its pages, by one that lets them in.
+final class NodeClients {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeClients.class);
+
+    /// Those that take a password, the one that never shows it first.
+    private static final List<String> BY_PASSWORD = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN");
+    private static final long READ_NANOS = 60_000_000_000L;
+    private static final String KEYSTORE = "ssl.keystore.";
+    private static final String TRUSTSTORE = "ssl.truststore.";
+
+    private final NodeSettings settings;
+
+    NodeClients(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /// Where whoever reaches it is let in; null if there is no such listener.
+    Listener open() {
+        for (Listener each : clients()) if (each.protocol() == SecurityProtocol.PLAINTEXT) return each;
+        for (Listener each : clients()) {
+            boolean isOpen = each.protocol() == SecurityProtocol.SSL
+                    && !of(each).get(AccessSettings.SSL_CLIENT_AUTH).equals("required");
+            if (isOpen) return each;
+        }
+        return null;
+    }
+
+    /// Where users log in by a password; null if there is no such listener.
+    Listener guarded() {
+        for (SecurityProtocol wanted : List.of(SecurityProtocol.SASL_SSL, SecurityProtocol.SASL_PLAINTEXT)) {
+            for (Listener each : clients()) if (each.protocol() == wanted && !mechanisms(each).isEmpty()) return each;
+        }
+        return null;
+    }
+
+    private List<String> mechanisms(Listener listener) {
+        var mechanisms = new ArrayList<>(BY_PASSWORD);
+        mechanisms.retainAll(of(listener).get(AccessSettings.SASL_ENABLED_MECHANISMS));
+        return mechanisms;
+    }
+
+    private List<Listener> clients() {
+        var clients = new ArrayList<>(settings.listeners());
+        clients.removeAll(settings.controllerListeners());
+        return clients;
+    }
+
+    private Settings of(Listener listener) {
+        return ListenerSettings.of(settings.settings(), listener.name());
+    }
+
+    /// As this node, with its rights; null before the node is ready.
+    Map<String, String> ofNode(Node node) {
+        for (Listener each : clients()) {
+            if (!each.name().equals(settings.interBrokerListener())) continue;
+            Map<String, String> connection = to(each, node);
+            if (connection == null || !isSasl(each)) return connection;
+            String mechanism = settings.settings().get(AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL);
+            connection.put("sasl.mechanism", mechanism);
+            connection.put("sasl.jaas.config", jaas(each, mechanism));
+            if (mechanism.equals(Credentials.GSSAPI)) {
+                of(each).given().forEach((key, value) -> {
+                    if (key.startsWith("sasl.kerberos.") && AdminSettings.TABLE.has(key)) connection.put(key, value);
+                });
+                // Tickets are made out to the name that clients are told.
+                connection.put("bootstrap.servers", address(each, node, false));
+            }
+            return connection;
+        }
+        return null;
+    }
+
+    private static boolean isSasl(Listener listener) {
+        return listener.protocol() == SecurityProtocol.SASL_SSL
+                || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
+    }
+
+    private String jaas(Listener listener, String mechanism) {
+        String text = of(listener).given().get(mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config");
+        if (text != null) return text;
+        List<String> sections = List.of(listener.name().toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer");
+        Jaas.Entry entry = JaasFile.find(NodeClients::bytes, sections, Credentials.module(mechanism));
+        return entry == null ? "" : jaas(entry.module(), entry.options());
+    }
+
+    private static byte[] bytes(String file) {
+        try {
+            return Files.readAllBytes(Path.of(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// As nobody in particular; null before the node is ready.
+    Map<String, String> ofAnybody(Node node) {
+        return withoutKey(to(open(), node));
+    }
+
+    /// As a user, by each mechanism that the password may be meant for.
+    List<Cluster> ofUser(Node node, String user, String password) {
+        Listener listener = guarded();
+        var ways = new ArrayList<Cluster>();
+        for (String mechanism : mechanisms(listener)) {
+            String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain." : "scram.")
+                    + Credentials.module(mechanism);
+            ways.add(new Cluster(() -> {
+                Map<String, String> connection = withoutKey(to(listener, node));
+                if (connection == null) return null;
+                connection.put("sasl.mechanism", mechanism);
+                connection.put("sasl.jaas.config", jaas(module, Map.of("username", user, "password", password)));
+                return connection;
+            }, user));
+        }
+        return ways;
+    }
+
+    /// The accepting end of TLS with the certificate of the listener where users log in. What is exchanged on disk
+    /// is in use within a minute.
+    Supplier<SSLEngine> certificate() {
+        Settings own = of(guarded());
+        return new Supplier<>() {
+            private TlsIdentity identity = read();
+            private long readNanos = System.nanoTime();
+
+            private TlsIdentity read() {
+                return TlsIdentity.read(own, NodeClients::bytes, TlsIdentity.ClientCertificate.NONE);
+            }
+
+            @Override
+            public synchronized SSLEngine get() {
+                if (System.nanoTime() - readNanos > READ_NANOS) {
+                    readNanos = System.nanoTime();
+                    try {
+                        identity = read();
+                    } catch (IllegalArgumentException | UncheckedIOException e) {
+                        LOG.warn("The console keeps the certificate it has: {}", e.getMessage());
+                    }
+                }
+                return identity.accepting(new Endpoint("console", 1));
+            }
+        };
+    }
+
+    private static String jaas(String module, Map<String, String> options) {
+        var text = new StringBuilder(module + " required");
+        options.forEach((name, value) -> text.append(' ').append(name).append('=').append(quoted(value)));
+        return text.append(';').toString();
+    }
+
+    private static String quoted(String value) {
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /// People do not come as the node.
+    private static Map<String, String> withoutKey(Map<String, String> connection) {
+        if (connection == null) return null;
+        connection.keySet().removeIf(key -> key.startsWith(KEYSTORE) || key.equals("ssl.key.password"));
+        return connection;
+    }
+
+    /// Null before the node is ready.
+    private Map<String, String> to(Listener listener, Node node) {
+        if (!node.ready().isDone()) return null;
+        var connection = new HashMap<String, String>();
+        connection.put("bootstrap.servers", address(listener, node));
+        connection.put("security.protocol", listener.protocol().name());
+        boolean isEncrypted = listener.protocol() == SecurityProtocol.SSL
+                || listener.protocol() == SecurityProtocol.SASL_SSL;
+        if (!isEncrypted) return connection;
+        of(listener).given().forEach((key, value) -> {
+            if (key.startsWith("ssl.") && AdminSettings.TABLE.has(key)) connection.put(key, value);
+        });
+        trustOwn(connection);
+        return connection;
+    }
+
+    /// A listener that asks for no certificates may trust nobody; its own certificate is known all the same.
+    private static void trustOwn(Map<String, String> connection) {
+        if (connection.keySet().stream().anyMatch(key -> key.startsWith(TRUSTSTORE) && !key.endsWith("type"))) return;
+        for (String each : List.of("type", "location", "password")) {
+            String value = connection.get(KEYSTORE + each);
+            if (value != null) connection.put(TRUSTSTORE + each, value);
+        }
+        String chain = connection.get(KEYSTORE + "certificate.chain");
+        if (chain != null) connection.put(TRUSTSTORE + "certificates", chain);
+    }
+
+    /// Certificates are for the name that clients are told; in plain text the socket itself will do.
+    private String address(Listener listener, Node node) {
+        boolean isPlain = listener.protocol() == SecurityProtocol.PLAINTEXT
+                || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
+        return address(listener, node, isPlain);
+    }
+
+    /// @param bySocket where it listens, not as clients are told
+    private String address(Listener listener, Node node, boolean bySocket) {
+        String bound = "";
+        int port = 0;
+        for (BoundListener each : node.doors()) {
+            if (!each.name().equals(listener.name())) continue;
+            bound = each.bound().toString();
+            port = each.bound().port();
+        }
+        if (bySocket) return bound;
+        for (Listener each : settings.advertised()) {
+            if (!each.name().equals(listener.name())) continue;
+            String host = each.at().host().isEmpty() ? "localhost" : each.at().host();
+            return new Endpoint(host, each.at().port() == 0 ? port : each.at().port()).toString();
+        }
+        return bound;
+    }
+}

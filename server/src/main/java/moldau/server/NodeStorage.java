@@ -1,0 +1,49 @@
+package moldau.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.LogDir;
+import moldau.base.World;
+import moldau.base.os.OsWorld;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.Format;
+import moldau.replication.raft.Voter;
+import moldau.wire.record.MetadataRecord;
+
+/// The directories of a node before its first start. Only a node that is a cluster by itself formats them unasked.
+public final class NodeStorage {
+    private final NodeSettings settings;
+
+    public NodeStorage(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    public Directories directories(World world) {
+        var dirs = new ArrayList<LogDir>();
+        for (String each : settings.logDirs()) dirs.add(new LogDir(each));
+        return new Directories(world, dirs, new LogDir(settings.metadataLogDir()));
+    }
+
+    /// The quorum in which this node is the only voter.
+    public Format.Quorum standalone() {
+        var listeners = new ArrayList<Voter.Listener>();
+        for (var each : settings.controllerListeners()) listeners.add(new Voter.Listener(each.name(), each.at()));
+        return new Format.Quorum.Standalone(listeners);
+    }
+
+    /// Formats the directories.
+    ///
+    /// @param bootstrap what the metadata log begins with; [moldau.state.cluster.Bootstrap#atFormat] has the usual
+    /// @param skipsFormatted whether directories that are formatted are left alone, and no reason to refuse
+    /// @return what was made
+    /// @throws moldau.broker.metadata.DirectoryRefused if a directory is another's, or formatted and not to be skipped
+    public List<Format.Formatted> format(
+            String clusterId, Format.Quorum quorum, List<MetadataRecord> bootstrap, boolean skipsFormatted) {
+        var wish = new Format.Wish(clusterId, settings.nodeId(), settings.isController(), quorum, bootstrap,
+                skipsFormatted);
+        try (var world = new OsWorld(OsWorld.Options.standard())) {
+            return new Format(world, wish).run(directories(world));
+        }
+    }
+}

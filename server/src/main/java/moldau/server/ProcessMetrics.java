@@ -1,0 +1,127 @@
+package moldau.server;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The process and its virtual machine, under the names that Prometheus' exporters for Java give them; and how
+/// busy the loops are, which the system knows without anybody counting.
+final class ProcessMetrics {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessMetrics.class);
+    private static final Path IO = Path.of("/proc/self/io");
+    private static final Pattern LOOP = Pattern.compile(".*-loop-\\d+");
+    private static final long STEP_NANOS = 10_000_000_000L;
+    private static final double SECOND = 1e9;
+
+    private static final Metric IDLE_NETWORK = Metric.gauge(
+            "kafka.network", "SocketServer", "NetworkProcessorAvgIdlePercent",
+            "Share of time in which the loops had nothing to do, 0 to 1");
+    private static final Metric IDLE_HANDLERS = Metric.gauge("kafka.server", "KafkaRequestHandlerPool",
+            "RequestHandlerAvgIdlePercent", "Share of time in which the loops had nothing to do, 0 to 1");
+    private static final Metric DISK_READ = Metric.gauge(
+            "kafka.server", "KafkaServer", "linux-disk-read-bytes", "Bytes this process had read from disks");
+    private static final Metric DISK_WRITTEN = Metric.gauge(
+            "kafka.server", "KafkaServer", "linux-disk-write-bytes", "Bytes this process had written to disks");
+
+    private static final Metric MEMORY_USED = jvm("memory_used_bytes", "Memory in use");
+    private static final Metric MEMORY_COMMITTED = jvm("memory_committed_bytes", "Memory taken from the system");
+    private static final Metric MEMORY_MAX = jvm("memory_max_bytes", "Memory that may be used; -1 without a limit");
+    private static final Metric BUFFERS = jvm("buffer_pool_used_bytes", "Memory of buffers outside of the heap");
+    private static final Metric THREADS = jvm("threads_current", "Threads of the system");
+    private static final Metric GC_COUNT = Metric.total(
+            "jvm", "", "gc_collection_seconds_count", "Garbage collections");
+    private static final Metric GC_SECONDS = Metric.total("jvm", "", "gc_collection_seconds_sum", "Time they took");
+    private static final Metric CPU = Metric.total("process", "", "cpu_seconds_total", "Time on processors");
+    private static final Metric START = process("start_time_seconds", "When the process began, since 1970");
+    private static final Metric FILES = process("open_fds", "Open files and sockets");
+    private static final Metric FILES_MAX = process("max_fds", "How many may be open");
+
+    private long seenNanos = System.nanoTime();
+    private long seenCpuNanos;
+    private double idle = 1;
+
+    private static Metric jvm(String name, String help) {
+        return Metric.attribute("jvm", "", name, help);
+    }
+
+    private static Metric process(String name, String help) {
+        return Metric.attribute("process", "", name, help);
+    }
+
+    /// What Apache Kafka has among its own metrics.
+    void tell(Readings to) {
+        double share = idle();
+        to.value(IDLE_NETWORK, share);
+        to.value(IDLE_HANDLERS, share);
+        if (!Files.isReadable(IO)) return;
+        try {
+            for (String line : Files.readAllLines(IO)) {
+                if (line.startsWith("read_bytes: ")) to.value(DISK_READ, number(line));
+                if (line.startsWith("write_bytes: ")) to.value(DISK_WRITTEN, number(line));
+            }
+        } catch (IOException e) {
+            LOG.debug("{} cannot be read", IO, e);
+        }
+    }
+
+    private static long number(String line) {
+        return Long.parseLong(line.substring(line.indexOf(' ') + 1).strip());
+    }
+
+    /// Since somebody asked ten seconds ago or earlier.
+    private synchronized double idle() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long cpuNanos = 0;
+        int loops = 0;
+        for (ThreadInfo each : threads.getThreadInfo(threads.getAllThreadIds())) {
+            if (each == null || !LOOP.matcher(each.getThreadName()).matches()) continue;
+            loops++;
+            cpuNanos += Math.max(0, threads.getThreadCpuTime(each.getThreadId()));
+        }
+        long now = System.nanoTime();
+        if (loops == 0 || now - seenNanos < STEP_NANOS) return idle;
+        idle = Math.clamp(1 - (double) (cpuNanos - seenCpuNanos) / (now - seenNanos) / loops, 0, 1);
+        seenNanos = now;
+        seenCpuNanos = cpuNanos;
+        return idle;
+    }
+
+    /// What the virtual machine tells by itself where JMX is on.
+    void tellMachine(Readings to) {
+        var memory = ManagementFactory.getMemoryMXBean();
+        memory(to, "heap", memory.getHeapMemoryUsage());
+        memory(to, "nonheap", memory.getNonHeapMemoryUsage());
+        for (BufferPoolMXBean each : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
+            to.value(BUFFERS, each.getMemoryUsed(), "pool", each.getName());
+        }
+        to.value(THREADS, ManagementFactory.getThreadMXBean().getThreadCount());
+        for (GarbageCollectorMXBean each : ManagementFactory.getGarbageCollectorMXBeans()) {
+            to.value(GC_COUNT, each.getCollectionCount(), "gc", each.getName());
+            to.value(GC_SECONDS, each.getCollectionTime() / 1e3, "gc", each.getName());
+        }
+        to.value(START, ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
+            to.value(CPU, system.getProcessCpuTime() / SECOND);
+            to.value(FILES, system.getOpenFileDescriptorCount());
+            to.value(FILES_MAX, system.getMaxFileDescriptorCount());
+        }
+    }
+
+    private static void memory(Readings to, String area, MemoryUsage usage) {
+        to.value(MEMORY_USED, usage.getUsed(), "area", area);
+        to.value(MEMORY_COMMITTED, usage.getCommitted(), "area", area);
+        to.value(MEMORY_MAX, usage.getMax(), "area", area);
+    }
+}

@@ -1,0 +1,144 @@
+package moldau.server;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import moldau.base.os.OsWorld;
+import moldau.broker.Node;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SettingsRefused;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A node as people run it: on the real machine, with its console, `/metrics`, `/health` and JMX.
+///
+/// ```java
+///   try (Server server = Server.startDevelopment(Map.of("log.dirs", "data"))) {
+///       String bootstrap = server.bootstrapServers();
+///   }
+/// ```
+///
+/// Logging, signals and the exit code are left to whoever owns the process.
+public final class Server implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Server.class);
+
+    /// A start within this time needs no watching.
+    private static final int QUICK_START_MS = 2_000;
+
+    private final OsWorld world;
+    private final Node node;
+    /// Null until they are opened.
+    private HttpEndpoints endpoints;
+    private boolean isClosed;
+
+    private Server(OsWorld world, Node node) {
+        this.world = world;
+        this.node = node;
+    }
+
+    /// Starts a server and waits until clients can use it.
+    ///
+    /// @throws SettingsRefused if the settings ask for protection that is not there
+    /// @throws EndpointRefused if the console would let everybody in, or has no address
+    /// @throws moldau.broker.metadata.DirectoryRefused if the directories are not this node's
+    /// @throws moldau.base.fault.NetworkFault if an address cannot be had
+    /// @throws moldau.base.fault.DiskFault if a directory cannot be used
+    public static Server start(NodeSettings settings) {
+        Server server = launch(settings, "");
+        try {
+            return server.awaitReady();
+        } catch (RuntimeException | Error e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    /// As [#start], of a broker and controller in one that is a cluster by itself, as `moldau` alone starts it.
+    ///
+    /// @param changes settings that differ from those of that node
+    public static Server startDevelopment(Map<String, String> changes) {
+        return switch (NodeSettings.development(changes)) {
+            case NodeSettings.Read.Good(NodeSettings settings) -> start(settings);
+            case NodeSettings.Read.Bad bad -> throw SettingsRefused.because(bad.message());
+        };
+    }
+
+    /// The first half of [#start], for who must be able to close a server that still waits for its controller.
+    ///
+    /// @param clusterId of a cluster that is made here, where the directories are empty and this node is its own
+    ///     quorum; empty for a random one
+    public static Server launch(NodeSettings settings, String clusterId) {
+        HttpEndpoints.check(settings);
+        var world = new OsWorld(options(settings));
+        try {
+            return new Server(world, Node.launch(world, settings, clusterId));
+        } catch (RuntimeException | Error e) {
+            world.close();
+            throw e;
+        }
+    }
+
+    private static OsWorld.Options options(NodeSettings settings) {
+        OsWorld.Options options = OsWorld.Options.standard()
+                .withWorkers(settings.settings().get(BrokerSettings.NUM_IO_THREADS));
+        var loops = settings.settings().find(BrokerSettings.MOLDAU_LOOPS);
+        return loops.isPresent() ? options.withLoops(loops.get()) : options;
+    }
+
+    /// The second half: waits until clients can use it. If they never will, it is still to be closed.
+    public Server awaitReady() {
+        // Who watches over a start that takes long must see that it lives; a quick one is not held up by HTTP.
+        if (isSlowToStart()) openEndpoints();
+        node.awaitReady();
+        openEndpoints();
+        return this;
+    }
+
+    private boolean isSlowToStart() {
+        try {
+            node.ready().get(QUICK_START_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException slow) {
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            LOG.debug("The start failed", e);
+        }
+        return false;
+    }
+
+    private synchronized void openEndpoints() {
+        if (endpoints == null && !isClosed) endpoints = HttpEndpoints.start(node);
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /// Where its first listener for clients is bound, as `host:port`; empty for a controller alone.
+    public String bootstrapServers() {
+        for (var each : node.doors()) if (!each.controller()) return each.bound().toString();
+        return "";
+    }
+
+    /// Where its pages are, if it has any.
+    public synchronized Optional<String> consoleAddress() {
+        return Optional.ofNullable(endpoints == null ? null : endpoints.address());
+    }
+
+    /// Stops it in good order: leaderships are handed over and logs are synced. Only the first call does anything.
+    @Override
+    public synchronized void close() {
+        if (isClosed) return;
+        isClosed = true;
+        try {
+            if (endpoints != null) endpoints.close();
+            node.stop();
+        } finally {
+            world.close();
+        }
+    }
+}

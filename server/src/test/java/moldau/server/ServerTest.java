@@ -1,0 +1,65 @@
+package moldau.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import moldau.client.Admin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerTest {
+    @TempDir
+    Path folder;
+
+    private Server start(String http) {
+        return Server.startDevelopment(Map.of("log.dirs", folder.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", http));
+    }
+
+    private static String get(URI address) throws IOException {
+        try (var in = address.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void servesClientsHttpAndJmxUntilItIsClosed() throws Exception {
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        var kafkas = new ObjectName("kafka.server:*");
+        URI pages;
+        try (Server server = start("http://127.0.0.1:0");
+                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            assertNotNull(admin.describeCluster(false).clusterId());
+            pages = URI.create(server.consoleAddress().orElseThrow());
+            assertEquals("ready\n", get(pages.resolve("/ready")));
+            assertTrue(get(pages.resolve("/metrics")).contains("kafka_server_"));
+            while (beans.queryNames(kafkas, null).isEmpty()) Thread.sleep(10);
+        }
+        assertThrows(IOException.class, () -> get(pages.resolve("/ready")));
+        assertTrue(beans.queryNames(kafkas, null).isEmpty());
+        try (Server again = start("")) {
+            assertTrue(again.consoleAddress().isEmpty());
+        }
+    }
+
+    @Test
+    void aConsoleThatIsOpenToEverybodyIsRefusedBeforeAnythingIsMade() {
+        var refused = assertThrows(EndpointRefused.class, () -> start("http://0.0.0.0:0"));
+        assertEquals(EndpointRefused.Reason.UNPROTECTED, refused.reason());
+        assertFalse(Files.exists(folder.resolve("data")));
+    }
+}
