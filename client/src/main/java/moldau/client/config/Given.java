@@ -3,30 +3,28 @@ package moldau.client.config;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.settings.Setting;
 import moldau.client.common.Configurable;
+import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
+import moldau.client.common.config.ConfigVariables;
 import moldau.client.common.config.NamedClass;
+import moldau.client.common.config.types.Password;
 
 /// The settings that a program gives to a typed client: any objects, and classes to load. Those below it
 /// want texts.
 public final class Given {
-    private final Map<String, Object> values = new HashMap<>();
+    private final Map<String, Object> values;
 
     /// @param values a map or `Properties`
     public Given(Map<?, ?> values) {
-        values.forEach((key, value) -> {
-            if (!(key instanceof String name)) {
-                throw new ConfigException(String.valueOf(key), value, "the name of a setting is a text");
-            }
-            this.values.put(name, value);
-        });
+        this.values = ConfigVariables.resolve(ConfigDef.byName(values));
     }
 
-    /// As they were given.
+    /// As they were given, with the variables of config providers filled in.
     public Map<String, Object> values() {
         return values;
     }
@@ -44,8 +42,18 @@ public final class Given {
     private static String text(Object value) {
         return switch (value) {
             case Class<?> type -> type.getName();
+            case Password password -> password.value();
             case Collection<?> many -> String.join(",", many.stream().map(Given::text).toList());
             default -> value.toString();
+        };
+    }
+
+    /// The value of one setting, or its default.
+    public <T> T get(Setting<T> setting) {
+        Object value = values.get(setting.key());
+        return value == null ? setting.preset() : switch (setting.read(text(value))) {
+            case Setting.Reading.Good<T> good -> good.value();
+            case Setting.Reading.Bad<T> bad -> throw new ConfigException(bad.complaint());
         };
     }
 
@@ -80,12 +88,7 @@ public final class Given {
         return all;
     }
 
-    /// Names of Kafka's classes stand for ours, so that files of settings need no change.
     private static <T> T made(String setting, Object named, Class<T> kind) {
-        if (kind.isInstance(named)) return kind.cast(named);
-        Object ours = named instanceof String name ? name.trim()
-                .replace("org.apache.kafka.clients.", "moldau.client.")
-                .replace("org.apache.kafka.common.", "moldau.client.common.") : named;
-        return NamedClass.instance(NamedClass.of(setting, ours, kind));
+        return kind.isInstance(named) ? kind.cast(named) : NamedClass.instance(NamedClass.of(setting, named, kind));
     }
 }

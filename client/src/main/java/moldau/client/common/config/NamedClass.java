@@ -6,6 +6,10 @@ import moldau.client.common.KafkaException;
 /// A class that a program names in its own settings: a serde, a handler. Only clients and streams
 /// come here, which run inside of that program; a broker never runs what a setting names.
 public final class NamedClass {
+    private static final String APACHE = "org.apache.kafka.";
+    // Asked of a class, since the package has another name in the jar that stands in for Apache's.
+    private static final String COMMON = KafkaException.class.getPackageName();
+
     private NamedClass() {
     }
 
@@ -23,12 +27,28 @@ public final class NamedClass {
         if (!(value instanceof String name)) {
             throw new ConfigException(setting, value, "a class or the name of one belongs here");
         }
+        Class<?> found = find(name);
+        if (found == null) throw new ConfigException(setting, name, "there is no such class on the class path");
+        return found;
+    }
+
+    /// The class of that name, or null. Names of Kafka's classes stand for ours, so that files of settings need no
+    /// change.
+    public static Class<?> find(String name) {
+        String given = name.trim();
+        String ours = given.replace(APACHE + "common.", COMMON + ".")
+                .replace(APACHE + "clients.", COMMON.substring(0, COMMON.lastIndexOf('.') + 1));
+        Class<?> found = ours.equals(given) ? null : loaded(ours, NamedClass.class.getClassLoader());
+        if (found != null) return found;
         ClassLoader ofThread = Thread.currentThread().getContextClassLoader();
+        return loaded(given, ofThread != null ? ofThread : NamedClass.class.getClassLoader());
+    }
+
+    private static Class<?> loaded(String name, ClassLoader loader) {
         try {
-            return Class.forName(name.trim(), true,
-                    ofThread != null ? ofThread : NamedClass.class.getClassLoader());
+            return Class.forName(name, true, loader);
         } catch (ClassNotFoundException _) {
-            throw new ConfigException(setting, name, "there is no such class on the class path");
+            return null;
         }
     }
 

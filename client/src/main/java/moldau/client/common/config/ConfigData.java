@@ -1,0 +1,27 @@
+package moldau.client.common.config;
+
+import java.util.Map;
+
+/// Values that a provider has found.
+public class ConfigData {
+    private final Map<String, String> data;
+    private final Long ttl;
+
+    public ConfigData(Map<String, String> data, Long ttl) {
+        this.data = data;
+        this.ttl = ttl;
+    }
+
+    public ConfigData(Map<String, String> data) {
+        this(data, null);
+    }
+
+    public Map<String, String> data() {
+        return data;
+    }
+
+    /// For how many milliseconds they hold; null if for ever.
+    public Long ttl() {
+        return ttl;
+    }
+}

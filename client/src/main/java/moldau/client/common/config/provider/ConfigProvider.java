@@ -1,0 +1,31 @@
+package moldau.client.common.config.provider;
+
+import java.io.Closeable;
+import java.util.Set;
+import moldau.client.common.Configurable;
+import moldau.client.common.config.ConfigChangeCallback;
+import moldau.client.common.config.ConfigData;
+
+/// A plug-in that knows values by path and key. Threads share it.
+public interface ConfigProvider extends Configurable, Closeable {
+    /// All values at a path.
+    ConfigData get(String path);
+
+    ConfigData get(String path, Set<String> keys);
+
+    default void subscribe(String path, Set<String> keys, ConfigChangeCallback callback) {
+        throw tellsNoChanges();
+    }
+
+    default void unsubscribe(String path, Set<String> keys, ConfigChangeCallback callback) {
+        throw tellsNoChanges();
+    }
+
+    default void unsubscribeAll() {
+        throw tellsNoChanges();
+    }
+
+    private UnsupportedOperationException tellsNoChanges() {
+        return new UnsupportedOperationException(getClass().getName() + " does not tell of changes.");
+    }
+}

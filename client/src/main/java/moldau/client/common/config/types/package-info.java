@@ -1,0 +1,2 @@
+/// Types of settings that Java lacks.
+package moldau.client.common.config.types;

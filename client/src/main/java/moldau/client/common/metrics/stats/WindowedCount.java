@@ -1,0 +1,11 @@
+package moldau.client.common.metrics.stats;
+
+import moldau.client.common.metrics.MetricConfig;
+
+/// How many values came recently.
+public class WindowedCount extends WindowedSum {
+    @Override
+    protected void update(Sample sample, MetricConfig config, double value, long timeMs) {
+        sample.value++;
+    }
+}

@@ -1,0 +1,61 @@
+package moldau.client.common.utils;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import moldau.client.common.errors.TimeoutException;
+
+/// A clock that tests can replace. Threads share it.
+public interface Time {
+    Time SYSTEM = new SystemTime();
+
+    /// Milliseconds since 1970.
+    long milliseconds();
+
+    /// [#nanoseconds] in milliseconds.
+    default long hiResClockMs() {
+        return TimeUnit.NANOSECONDS.toMillis(nanoseconds());
+    }
+
+    /// A time that is good for differences only.
+    long nanoseconds();
+
+    void sleep(long ms);
+
+    /// Waits on the monitor of `obj` until the condition holds.
+    ///
+    /// @throws TimeoutException if it does not hold at the deadline
+    default void waitObject(Object obj, Supplier<Boolean> condition, long deadlineMs) throws InterruptedException {
+        synchronized (obj) {
+            while (!condition.get()) {
+                long left = deadlineMs - milliseconds();
+                if (left <= 0) throw new TimeoutException("What was waited for did not happen in time.");
+                obj.wait(left);
+            }
+        }
+    }
+
+    default Timer timer(long timeoutMs) {
+        return new Timer(this, timeoutMs);
+    }
+
+    default Timer timer(Duration timeout) {
+        return timer(timeout.toMillis());
+    }
+
+    /// What the future comes to, if it does before [#nanoseconds] reaches the deadline.
+    default <T> T waitForFuture(Future<T> future, long deadlineNs)
+            throws java.util.concurrent.TimeoutException, InterruptedException, ExecutionException {
+        var late = new java.util.concurrent.TimeoutException();
+        for (long now = nanoseconds(); now < deadlineNs; now = nanoseconds()) {
+            try {
+                return future.get(deadlineNs - now, TimeUnit.NANOSECONDS);
+            } catch (java.util.concurrent.TimeoutException notYet) {
+                late = notYet;
+            }
+        }
+        throw late;
+    }
+}

@@ -1,0 +1,68 @@
+package moldau.client.engine.metrics;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import moldau.client.common.MetricName;
+import moldau.client.common.metrics.Gauge;
+import moldau.client.common.metrics.Measurable;
+import moldau.client.common.metrics.MetricValueProvider;
+import moldau.client.common.metrics.Metrics;
+
+/// Metrics that share a group and tags, as those of one MBean do. What they read must be safe to read from any thread.
+public final class MetricGroup {
+    private final Metrics metrics;
+    private final String group;
+    private final String[] tags;
+    private final List<MetricName> names = new CopyOnWriteArrayList<>();
+
+    MetricGroup(Metrics metrics, String group, String... tags) {
+        this.metrics = metrics;
+        this.group = group;
+        this.tags = tags;
+    }
+
+    public MetricName name(String name, String description) {
+        return metrics.metricName(name, group, description, tags);
+    }
+
+    /// A number as it is now, or a total. NaN says that it is not known.
+    public MetricGroup gauge(String name, String description, DoubleSupplier value) {
+        return add(name, description, (Measurable) (_, _) -> value.getAsDouble());
+    }
+
+    /// A text, or a number that is no `Double`.
+    public MetricGroup value(String name, String description, Supplier<?> value) {
+        return add(name, description, (Gauge<Object>) (_, _) -> value.get());
+    }
+
+    /// `NAME-total`, which is the counter, and `NAME-rate`.
+    public MetricGroup meter(String name, String description, DoubleSupplier counter) {
+        return gauge(name + "-total", description, counter).rate(name + "-rate", description + " Per second.", counter);
+    }
+
+    /// By how much a counter has grown a second, recently.
+    public MetricGroup rate(String name, String description, DoubleSupplier counter) {
+        return add(name, description, new RecentGrowth(counter, null));
+    }
+
+    /// How much one counter has recently grown for each step of another: bytes a request. NaN if there was no step.
+    public MetricGroup average(String name, String description, DoubleSupplier sum, DoubleSupplier count) {
+        return add(name, description, new RecentGrowth(sum, count));
+    }
+
+    /// A name that is taken keeps its metric.
+    public MetricGroup add(String name, String description, MetricValueProvider<?> provider) {
+        MetricName full = name(name, description);
+        metrics.addMetricIfAbsent(full, null, provider);
+        names.add(full);
+        return this;
+    }
+
+    /// Removes what was added here, as when a partition is given up.
+    public void remove() {
+        names.forEach(metrics::removeMetric);
+        names.clear();
+    }
+}
