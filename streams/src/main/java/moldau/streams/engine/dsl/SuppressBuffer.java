@@ -11,7 +11,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
-import moldau.streams.engine.store.Releasing;
+import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.task.RecordOrigin;
@@ -20,7 +20,7 @@ import moldau.streams.processor.StateStoreContext;
 
 /// Updates of a table that are held back: one for each key, in the order of the time at which the
 /// key was first seen. In memory; the changelog has what is there at each commit.
-final class SuppressBuffer<K, V> implements StateStore, Releasing, RestoresRecords {
+final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     /// Takes an update that leaves the buffer.
     interface Taker<K, V> {
         void take(K key, Change<V> change, RecordOrigin origin);
@@ -124,6 +124,7 @@ final class SuppressBuffer<K, V> implements StateStore, Releasing, RestoresRecor
     private void remove(Slot slot) {
         size -= size(slot, updates.remove(slot));
         slots.remove(slot.key);
+        assert slots.size() == updates.size() && size >= 0 : name + " has lost count of what it holds";
     }
 
     /// Time of the oldest update; the largest number if there is none.

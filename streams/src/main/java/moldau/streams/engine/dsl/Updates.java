@@ -1,6 +1,7 @@
 package moldau.streams.engine.dsl;
 
-import moldau.streams.engine.store.Flushed;
+import moldau.streams.engine.store.CacheListener;
+import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.Record;
@@ -27,10 +28,10 @@ final class Updates<K, V> {
             Time<K> time) {
         this.next = next;
         this.withOldValues = withOldValues;
-        Flushed<K, V> listener = (key, newValue, oldValue, timestamp, headers) ->
-                next.forward(new Record<>(key, new Change<>(newValue, oldValue),
-                        time.of(key, timestamp), headers));
-        this.sentByCache = Flushed.listen(store, listener, withOldValues);
+        @SuppressWarnings("unchecked")
+        CacheListener<Object, Object> listener = (key, newValue, oldValue, timestamp, headers) -> next.forward(
+                new Record<>((K) key, new Change<>((V) newValue, (V) oldValue), time.of((K) key, timestamp), headers));
+        this.sentByCache = store instanceof ManagedStore managed && managed.listen(listener, withOldValues);
     }
 
     /// @param cause the record that changed the row; its headers go on

@@ -12,6 +12,7 @@ public final class Cache {
 
     void add(long more) {
         bytes += more;
+        assert bytes >= 0 : "the cache gave back more than it took: " + bytes;
     }
 
     boolean isFull() {

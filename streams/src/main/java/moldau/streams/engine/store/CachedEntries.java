@@ -20,8 +20,8 @@ final class CachedEntries {
     private final Entry dirty = new Entry(null);
     private final Cache cache;
     private final Drain drain;
-    /// The store that they go on to, if it would rather have them together.
-    private final Gathers below;
+    /// The store that they go on to; null if it is the program's own.
+    private final ManagedStore below;
     /// The entry found last: most changes follow a look at the same key.
     private Entry last;
 
@@ -107,7 +107,7 @@ final class CachedEntries {
     /// @param below where the drain leads to
     /// @param entries empty
     CachedEntries(Cache cache, Drain drain, StateStore below, Indexed<Entry> entries) {
-        this.below = below instanceof Gathers gathers ? gathers : null;
+        this.below = below instanceof ManagedStore managed ? managed : null;
         this.entries = entries;
         this.cache = cache;
         this.drain = drain;
@@ -178,6 +178,7 @@ final class CachedEntries {
     }
 
     private void forget(Entry entry) {
+        assert !entry.gone : "an entry leaves the cache twice";
         cache.add(-entry.bytes());
         entry.unuse();
         entry.clean();

@@ -44,9 +44,9 @@ public record Changelog(String cleaning, long retentionMs) {
         settings.put("message.timestamp.type", "CreateTime");
         if (retentionMs < 0) return settings;
         if (cleaning.contains("delete")) {
-            settings.put("retention.ms", String.valueOf(retentionMs + windowRetentionMs));
+            settings.put("retention.ms", String.valueOf(Times.sum(retentionMs, windowRetentionMs)));
         } else {
-            settings.put("min.compaction.lag.ms", String.valueOf(retentionMs + HISTORY_EXTRA_MS));
+            settings.put("min.compaction.lag.ms", String.valueOf(Times.sum(retentionMs, HISTORY_EXTRA_MS)));
         }
         return settings;
     }

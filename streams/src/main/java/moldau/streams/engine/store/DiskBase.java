@@ -48,7 +48,7 @@ import org.rocksdb.WriteOptions;
 ///
 /// There is no write-ahead log: data and offsets reach the disk together, or not at all, and then
 /// the changelog has them.
-final class DiskBase implements Gathers {
+final class DiskBase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
 
@@ -225,13 +225,11 @@ final class DiskBase implements Gathers {
         }
     }
 
-    @Override
-    public void gather() {
+    void gather() {
         if (gathered == null) gathered = new ArrayList<>();
     }
 
-    @Override
-    public void apply() {
+    void apply() {
         List<KeyValue<byte[], byte[]>> all = gathered;
         gathered = null;
         if (all == null || all.isEmpty()) return;

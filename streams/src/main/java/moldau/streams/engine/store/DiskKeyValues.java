@@ -17,7 +17,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
 /// Bytes to bytes, on disk, in `<task>/rocksdb/<store>`.
-final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, Abandoning, Gathers {
+final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore {
     private final String name;
     private final ValueLayout layout;
     private final StorePosition progress = new StorePosition();

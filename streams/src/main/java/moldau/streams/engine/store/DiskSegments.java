@@ -16,7 +16,7 @@ import moldau.streams.state.KeyValueIterator;
 
 /// Databases for stretches of time, in `<task>/<store>/<store>.<start ms>`, so that old entries
 /// leave with their files.
-final class DiskSegments implements Gathers {
+final class DiskSegments {
     private final String name;
     private final ValueLayout layout;
     private final long retentionMs;
@@ -113,14 +113,12 @@ final class DiskSegments implements Gathers {
         return new Chained<>(parts);
     }
 
-    @Override
-    public void gather() {
+    void gather() {
         isGathering = true;
         for (DiskBase each : segments.values()) each.gather();
     }
 
-    @Override
-    public void apply() {
+    void apply() {
         isGathering = false;
         for (DiskBase each : segments.values()) each.apply();
     }

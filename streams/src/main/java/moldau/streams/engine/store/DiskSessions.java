@@ -16,7 +16,7 @@ import moldau.streams.state.SessionStore;
 
 /// Sessions of bytes, on disk, in a database for their stretch of time: by `key, i64 end,
 /// i64 start`, or as in [TimeFirst].
-final class DiskSessions implements SessionStore<Bytes, byte[]>, Abandoning, Gathers {
+final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     private final Supplied.Sessions traits;
     private final boolean byTime;
     private final DiskSegments segments;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -23,7 +24,7 @@ import moldau.streams.state.VersionedRecord;
 /// What keys were over time, on disk, in `<task>/rocksdb/<store>`. The latest version of a key is
 /// `i64 -1, key` -> `i64 begin, value`; older ones are in a [VersionRow] for the stretch of time in which
 /// they ended: `i64 end / interval, key`.
-final class DiskVersions implements VersionedBytesStore, Abandoning {
+final class DiskVersions implements VersionedBytesStore, ManagedStore {
     private static final long LATEST = -1;
 
     private final String name;
@@ -104,7 +105,7 @@ final class DiskVersions implements VersionedBytesStore, Abandoning {
         }
         if (timestamp > observedMs) {
             observedMs = timestamp;
-            forget();
+            dropOldRows();
         }
         byte[] latest = base.get(key(LATEST, key.get()));
         if (latest == null) return putAfterGap(key, value, timestamp);
@@ -196,7 +197,7 @@ final class DiskVersions implements VersionedBytesStore, Abandoning {
     }
 
     /// Deletes rows that nobody may ask for any more.
-    private void forget() {
+    private void dropOldRows() {
         long oldest = Math.floorDiv(observedMs - historyMs, segmentMs);
         while (!segments.isEmpty() && segments.first() < oldest) {
             long segment = segments.pollFirst();
@@ -227,10 +228,11 @@ final class DiskVersions implements VersionedBytesStore, Abandoning {
         return null;
     }
 
-    /// All versions of a key that were valid at some moment between both times, oldest first.
+    /// All versions of a key that were valid at some moment between both times, oldest first. Of a time before the history
+    /// only the latest version is known.
     List<VersionedRecord<byte[]>> versions(Bytes key, long from, long to) {
         List<VersionedRecord<byte[]>> found = new ArrayList<>();
-        for (long segment : segments) {
+        for (long segment : to < observedMs - historyMs ? Set.<Long>of() : segments) {
             VersionRow row = row(segment, key);
             if (row == null) continue;
             for (int i = 0; i < row.versions().size(); i++) {

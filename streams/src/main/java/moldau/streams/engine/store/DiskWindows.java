@@ -15,7 +15,7 @@ import moldau.streams.state.WindowStoreIterator;
 
 /// Windows of bytes, on disk, in a database for their stretch of time: by `key, i64 start,
 /// i32 counter`, or as in [TimeFirst].
-final class DiskWindows implements WindowStore<Bytes, byte[]>, Abandoning, Gathers {
+final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     private final Supplied.Windows traits;
     private final boolean byTime;
     private final DiskSegments segments;

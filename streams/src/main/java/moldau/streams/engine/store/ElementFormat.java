@@ -1,6 +1,8 @@
 package moldau.streams.engine.store;
 
+import java.util.function.Function;
 import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
@@ -41,7 +43,32 @@ abstract sealed class ElementFormat<E, V> {
 
     /// The value in stored bytes.
     V value(byte[] stored) {
-        return stored == null ? null : deserializer.deserialize(topic, layout().value(stored));
+        if (stored == null) return null;
+        return layout().hasHeaders() ? value(stored, HeaderBytes.read(stored))
+                : deserializer.deserialize(topic, layout().value(stored));
+    }
+
+    /// The headers that the key of stored bytes is read with.
+    ///
+    /// @param ofDelete those of the change, which count if it left no bytes
+    /// @return null for stores that keep none
+    Headers headers(byte[] stored, Headers ofDelete) {
+        if (!layout().hasHeaders()) return null;
+        return stored == null ? ofDelete : HeaderBytes.read(stored);
+    }
+
+    /// Makes a change in a store that keeps headers. What serializers add goes with the element, or for a delete with
+    /// a copy of the record's headers: it reaches the changelog, and not the records that are forwarded afterwards.
+    <R> R change(StoreContext context, E element, Function<Headers, R> change) {
+        if (element instanceof ValueTimestampHeaders<?> whole) return change.apply(whole.headers());
+        if (element instanceof AggregationWithHeaders<?> whole) return change.apply(whole.headers());
+        Headers before = context.headers();
+        context.headers(new RecordHeaders(before));
+        try {
+            return change.apply(context.headers());
+        } finally {
+            context.headers(before);
+        }
     }
 
     V value(byte[] stored, Headers headers) {

@@ -16,14 +16,14 @@ import moldau.streams.state.KeyValueStore;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer, Releasing {
+final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     private final KeyValueStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final boolean caching;
     private final boolean logging;
     private StoreContext context;
     private CachedEntries held;
-    private Leaving<Bytes> leaving;
+    private CacheListener<Bytes, byte[]> leaving;
     private boolean oldWanted;
 
     KeptKeyValues(KeyValueStore<Bytes, byte[]> inner, ValueLayout layout, StoreBuild<?> build) {
@@ -49,7 +49,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer, Releas
     }
 
     /// @return false without a cache
-    boolean listen(Leaving<Bytes> listener, boolean withOldValues) {
+    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
         if (!caching) return false;
         leaving = listener;
         oldWanted = withOldValues;
@@ -64,7 +64,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer, Releas
             // Made and deleted since the last time: nobody below has heard of the key.
             if (leaving != null && value == null && old == null) return;
             write(key, value);
-            if (leaving != null) leaving.left(key, value, oldWanted ? old : null, origin);
+            if (leaving != null) leaving.flushed(key, value, oldWanted ? old : null,
+                    layout.timestamp(value, origin.timestamp()), origin.headers());
         } finally {
             context.origin(before);
         }
@@ -77,12 +78,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer, Releas
 
     private void log(Bytes key, byte[] stored) {
         if (!logging) return;
-        if (stored == null) {
-            context.log(name(), key.get(), null, context.timestamp(), null);
-        } else {
-            context.log(name(), key.get(), layout.value(stored),
-                    layout.timestamp(stored, context.timestamp()), null);
-        }
+        context.log(name(), key.get(), layout.value(stored), layout.timestamp(stored, context.timestamp()),
+                layout.logged(stored, context));
     }
 
     @Override

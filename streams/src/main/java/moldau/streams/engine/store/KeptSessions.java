@@ -20,7 +20,7 @@ import moldau.streams.state.SessionStore;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer, Releasing {
+final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     private final SessionStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final SessionBytesStoreSupplier traits;
@@ -29,7 +29,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer, Releasin
     private StoreContext context;
     private SessionIndex index;
     private CachedEntries held;
-    private Leaving<Bytes> leaving;
+    private CacheListener<Bytes, byte[]> leaving;
     private boolean oldWanted;
 
     KeptSessions(SessionStore<Bytes, byte[]> inner, ValueLayout layout,
@@ -58,7 +58,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer, Releasin
 
     /// @param listener gets keys as [SessionKey]s
     /// @return false without a cache
-    boolean listen(Leaving<Bytes> listener, boolean withOldValues) {
+    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
         if (!caching) return false;
         leaving = listener;
         oldWanted = withOldValues;
@@ -79,7 +79,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer, Releasin
             if (leaving != null && value == null && old == null && !isKnown) return;
             write(session, value);
             if (leaving != null) {
-                leaving.left(sessionKey, value, oldWanted ? old : null, origin);
+                leaving.flushed(sessionKey, value, oldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
+                        origin.headers());
             }
         } finally {
             context.origin(before);
@@ -90,7 +91,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer, Releasin
         inner.put(session, value);
         if (logging) {
             context.log(name(), SessionKey.of(session).get(), layout.value(value),
-                    context.timestamp(), null);
+                    context.timestamp(), layout.logged(value, context));
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import moldau.client.TopicPartition;
-import moldau.client.common.header.Headers;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.kstream.Windowed;
@@ -20,7 +19,7 @@ import moldau.streams.state.WindowStoreIterator;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer, Releasing {
+final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     private final WindowStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final WindowBytesStoreSupplier traits;
@@ -28,7 +27,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer, Releasing 
     private final boolean logging;
     private StoreContext context;
     private CachedEntries held;
-    private Leaving<Bytes> leaving;
+    private CacheListener<Bytes, byte[]> leaving;
     private boolean oldWanted;
     private int counter;
 
@@ -56,7 +55,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer, Releasing 
 
     /// @param listener gets keys as [WindowKey]s
     /// @return false without a cache
-    boolean listen(Leaving<Bytes> listener, boolean withOldValues) {
+    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
         if (!caching) return false;
         leaving = listener;
         oldWanted = withOldValues;
@@ -75,7 +74,8 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer, Releasing 
             if (leaving != null && value == null && old == null) return;
             write(key, value, start);
             if (leaving != null) {
-                leaving.left(windowKey, value, oldWanted ? old : null, origin);
+                leaving.flushed(windowKey, value, oldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
+                        origin.headers());
             }
         } finally {
             context.origin(before);
@@ -87,13 +87,10 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer, Releasing 
         if (!logging) return;
         if (traits.retainDuplicates()) counter = counter + 1 & Integer.MAX_VALUE;
         byte[] windowKey = WindowKey.of(key, start, counter).get();
-        if (value == null) {
-            context.log(name(), windowKey, null, context.timestamp(), null);
-        } else {
-            Headers headers = traits.retainDuplicates() ? context.headers() : null;
-            context.log(name(), windowKey, layout.value(value),
-                    layout.timestamp(value, context.timestamp()), headers);
-        }
+        // The records of a join come back from the changelog with the headers that they had.
+        boolean isRecord = traits.retainDuplicates() && value != null && !layout.hasHeaders();
+        context.log(name(), windowKey, layout.value(value), layout.timestamp(value, context.timestamp()),
+                isRecord ? context.headers() : layout.logged(value, context));
     }
 
     @Override

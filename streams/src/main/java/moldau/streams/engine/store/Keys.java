@@ -1,6 +1,7 @@
 package moldau.streams.engine.store;
 
 import java.util.Objects;
+import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
@@ -42,6 +43,12 @@ final class Keys<K> {
         return bytes;
     }
 
+    /// For stores that keep the headers which a serializer adds: it is asked each time.
+    Bytes write(K key, Headers headers) {
+        Objects.requireNonNull(key, "key cannot be null");
+        return Bytes.wrap(serializer.serialize(topic, headers, key));
+    }
+
     Serializer<K> serializer() {
         return serializer;
     }
@@ -62,5 +69,14 @@ final class Keys<K> {
 
     Windowed<K> read(Windowed<Bytes> windowed) {
         return new Windowed<>(read(windowed.key()), windowed.window());
+    }
+
+    /// @param headers null for stores that keep none
+    K read(Bytes key, Headers headers) {
+        return headers == null ? read(key) : deserializer.deserialize(topic, headers, key.get());
+    }
+
+    Windowed<K> read(Windowed<Bytes> windowed, Headers headers) {
+        return new Windowed<>(read(windowed.key(), headers), windowed.window());
     }
 }

@@ -6,8 +6,25 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.query.Position;
 
 /// A store around another one, which is asked for all that this one does not do itself.
-interface Layer extends StateStore {
+interface Layer extends ManagedStore {
     StateStore inner();
+
+    @Override
+    default boolean release() {
+        return inner() instanceof ManagedStore managed && managed.release();
+    }
+
+    @Override
+    default void forget() {
+        if (inner() instanceof ManagedStore managed) managed.forget();
+    }
+
+    @Override
+    default void abandon() {
+        forget();
+        if (inner() instanceof ManagedStore managed) managed.abandon();
+        else inner().close();
+    }
 
     @Override
     default String name() {

@@ -29,6 +29,7 @@ final class SessionKey {
 
     static Windowed<Bytes> read(byte[] bytes) {
         int length = bytes.length - SUFFIX_BYTES;
+        assert length >= 0 : bytes.length + " bytes are no key of a session";
         return new Windowed<>(Bytes.wrap(Arrays.copyOf(bytes, length)),
                 new SessionWindow(Longs.at(bytes, length + 8), Longs.at(bytes, length)));
     }

@@ -29,6 +29,9 @@ public interface StoreContext extends StateStoreContext {
 
     Headers headers();
 
+    /// Sets the headers of the record at work.
+    void headers(Headers headers);
+
     /// Keeps up how far in the input topics a store is.
     void advance(StorePosition progress);
 

@@ -46,7 +46,7 @@ final class StoreQueries<R> {
     private QueryResult<R> ask(Query<R> query, Function<Query<?>, Object> ask) {
         try {
             Object answer = ask.apply(query);
-            if (answer == UNKNOWN) return QueryResult.forUnknownQueryType(query, store);
+            if (answer == UNKNOWN) return askInnermost(query);
             @SuppressWarnings("unchecked")
             R typed = (R) answer;
             return QueryResult.forResult(typed);
@@ -56,6 +56,13 @@ final class StoreQueries<R> {
             return QueryResult.forFailure(FailureReason.STORE_EXCEPTION,
                     store.getClass() + " failed to handle " + query + ":\n" + trace);
         }
+    }
+
+    /// A store of the program's own may know queries of the program's own.
+    private QueryResult<R> askInnermost(Query<R> query) {
+        StateStore innermost = store;
+        while (innermost instanceof Layer layer) innermost = layer.inner();
+        return innermost.query(query, bound, config);
     }
 
     /// Only this store's own partition counts; the others' tasks are elsewhere.

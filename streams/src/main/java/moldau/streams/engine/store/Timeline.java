@@ -4,31 +4,32 @@ import java.util.Arrays;
 
 /// One key's entries by two numbers: the time a window begins and a counter, or the times a session
 /// ends and begins. Sorted arrays, since entries mostly come in the order of time.
-///
-/// The task's thread writes, others may read: all methods hold the lock.
 final class Timeline {
     private long[] firsts = new long[2];
     private long[] seconds = new long[2];
     private byte[][] values = new byte[2][];
     private int from;
     private int to;
-    /// The bucket of the last new entry, so that [Timelines] need not look up the key in it.
-    long bucket = Long.MIN_VALUE;
-
     /// Entries as they were when they were asked for, oldest first.
     record Part(long[] firsts, long[] seconds, byte[][] values) {}
 
-    synchronized boolean isEmpty() {
+    boolean isEmpty() {
         return from == to;
     }
 
-    synchronized byte[] get(long first, long second) {
+    byte[] get(long first, long second) {
         int index = find(first, second);
         return isAt(index, first, second) ? values[index] : null;
     }
 
+    /// Whether there is an entry whose first number lies between both, both included.
+    boolean hasBetween(long firstFrom, long firstTo) {
+        int index = find(firstFrom, Long.MIN_VALUE);
+        return index < to && firsts[index] <= firstTo;
+    }
+
     /// @param value null removes
-    synchronized void put(long first, long second, byte[] value) {
+    void put(long first, long second, byte[] value) {
         int index = find(first, second);
         if (isAt(index, first, second)) {
             if (value == null) remove(index);
@@ -39,7 +40,7 @@ final class Timeline {
     }
 
     /// The entries whose first number lies between both, both included.
-    synchronized Part part(long firstFrom, long firstTo) {
+    Part part(long firstFrom, long firstTo) {
         int start = find(firstFrom, Long.MIN_VALUE);
         int end = firstTo == Long.MAX_VALUE ? to : find(firstTo + 1, Long.MIN_VALUE);
         int last = Math.max(start, end);
@@ -48,7 +49,7 @@ final class Timeline {
     }
 
     /// Forgets entries whose first number is smaller.
-    synchronized void trim(long first) {
+    void trim(long first) {
         int start = find(first, Long.MIN_VALUE);
         Arrays.fill(values, from, start, null);
         from = start;

@@ -34,7 +34,7 @@ import moldau.streams.state.ValueTimestampHeaders;
 /// @param <E> what the store has for a key
 /// @param <V> the value in it
 class TypedKeyValues<K, E, V>
-        implements KeyValueStore<K, E>, Layer, ValueLayout.Laid, Releasing, HoldsBack<K, V> {
+        implements KeyValueStore<K, E>, Layer, ValueLayout.Laid {
     private final KeyValueStore<Bytes, byte[]> inner;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
@@ -83,22 +83,10 @@ class TypedKeyValues<K, E, V>
     }
 
     @Override
-    public boolean release() {
-        return inner instanceof Releasing releasing && releasing.release();
-    }
-
-    @Override
-    public void forget() {
-        if (inner instanceof Releasing releasing) releasing.forget();
-    }
-
-    @Override
-    public boolean listen(Flushed<K, V> listener, boolean withOldValues) {
-        return inner instanceof KeptKeyValues kept && kept.listen((key, stored, old, origin) ->
-                listener.flushed(keys.read(key), format.value(stored), format.value(old),
-                        stored == null ? origin.timestamp()
-                                : format.layout().timestamp(stored, origin.timestamp()),
-                        origin.headers()), withOldValues);
+    public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
+        return inner instanceof KeptKeyValues kept && kept.listenToBytes((key, stored, old, timestamp, headers) ->
+                listener.flushed(keys.read(key, format.headers(stored, headers)),
+                        format.value(stored), format.value(old), timestamp, headers), withOldValues);
     }
 
     private byte[] stored(E element) {
@@ -107,16 +95,29 @@ class TypedKeyValues<K, E, V>
 
     @Override
     public void put(K key, E value) {
-        inner.put(keys.write(key), stored(value));
+        if (layout().hasHeaders()) {
+            format.change(context, value, headers -> {
+                inner.put(keys.write(key, headers), stored(value));
+                return null;
+            });
+        } else {
+            inner.put(keys.write(key), stored(value));
+        }
     }
 
     @Override
     public E putIfAbsent(K key, E value) {
-        return format.read(inner.putIfAbsent(keys.write(key), stored(value)));
+        return format.read(layout().hasHeaders()
+                ? format.change(context, value, headers -> inner.putIfAbsent(keys.write(key, headers), stored(value)))
+                : inner.putIfAbsent(keys.write(key), stored(value)));
     }
 
     @Override
     public void putAll(List<KeyValue<K, E>> entries) {
+        if (layout().hasHeaders()) {
+            for (KeyValue<K, E> entry : entries) put(entry.key, entry.value);
+            return;
+        }
         List<KeyValue<Bytes, byte[]>> all = new ArrayList<>(entries.size());
         for (KeyValue<K, E> entry : entries) {
             all.add(new KeyValue<>(keys.write(entry.key), stored(entry.value)));
@@ -126,7 +127,9 @@ class TypedKeyValues<K, E, V>
 
     @Override
     public E delete(K key) {
-        return format.read(inner.delete(keys.write(key)));
+        return format.read(layout().hasHeaders()
+                ? format.change(context, null, headers -> inner.delete(keys.write(key, headers)))
+                : inner.delete(keys.write(key)));
     }
 
     @Override
@@ -135,7 +138,8 @@ class TypedKeyValues<K, E, V>
     }
 
     private KeyValueIterator<K, E> typed(KeyValueIterator<Bytes, byte[]> entries) {
-        return new Mapped<>(entries, keys::read, format::read);
+        return layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+                : new Mapped<>(entries, keys::read, format::read);
     }
 
     @Override
@@ -195,7 +199,7 @@ class TypedKeyValues<K, E, V>
             case TimestampedRangeWithHeadersQuery<?, ?> range when layout() == ValueLayout.HEADERS ->
                     new EntryRecords<>(
                             range(range.lowerBound(), range.upperBound(), range.resultOrder()),
-                            entry -> record(keys.read(entry.key), entry.value));
+                            entry -> record(keys.read(entry.key, HeaderBytes.read(entry.value)), entry.value));
             default -> StoreQueries.UNKNOWN;
         };
     }

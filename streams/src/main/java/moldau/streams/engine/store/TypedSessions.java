@@ -1,6 +1,7 @@
 package moldau.streams.engine.store;
 
 import java.util.Objects;
+import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
@@ -20,8 +21,7 @@ import moldau.streams.state.SessionStoreWithHeaders;
 ///
 /// @param <E> what the store has for a session
 /// @param <V> the aggregate in it
-class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.Laid, Releasing,
-        HoldsBack<Windowed<K>, V> {
+class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.Laid {
     private final SessionStore<Bytes, byte[]> inner;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
@@ -63,40 +63,47 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
     }
 
     @Override
-    public boolean release() {
-        return inner instanceof Releasing releasing && releasing.release();
+    public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
+        return inner instanceof KeptSessions kept && kept.listenToBytes((key, stored, old, timestamp, headers) ->
+                listener.flushed(keys.read(SessionKey.read(key.get()), format.headers(stored, headers)),
+                        format.value(stored), format.value(old), timestamp, headers), withOldValues);
     }
 
-    @Override
-    public void forget() {
-        if (inner instanceof Releasing releasing) releasing.forget();
-    }
-
-    @Override
-    public boolean listen(Flushed<Windowed<K>, V> listener, boolean withOldValues) {
-        return inner instanceof KeptSessions kept && kept.listen((key, stored, old, origin) ->
-                listener.flushed(keys.read(SessionKey.read(key.get())), format.value(stored),
-                        format.value(old), origin.timestamp(), origin.headers()), withOldValues);
-    }
-
-    private Windowed<Bytes> bytes(Windowed<K> session) {
+    /// @param headers null for stores that keep none
+    private Windowed<Bytes> bytes(Windowed<K> session, Headers headers) {
         Objects.requireNonNull(session, "sessionKey can't be null");
-        return new Windowed<>(keys.write(session.key()), session.window());
+        return new Windowed<>(headers == null ? keys.write(session.key()) : keys.write(session.key(), headers),
+                session.window());
     }
 
     private KeyValueIterator<Windowed<K>, E> typed(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return new Mapped<>(entries, keys::read, format::read);
+        return layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+                : new Mapped<>(entries, keys::read, format::read);
     }
 
     @Override
     public void put(Windowed<K> sessionKey, E aggregate) {
-        inner.put(bytes(sessionKey), format.write(aggregate, context.headers()));
+        if (layout().hasHeaders()) {
+            format.change(context, aggregate, headers -> {
+                inner.put(bytes(sessionKey, headers), format.write(aggregate, headers));
+                return null;
+            });
+        } else {
+            inner.put(bytes(sessionKey, null), format.write(aggregate, context.headers()));
+        }
     }
 
     @Override
     public void remove(Windowed<K> sessionKey) {
-        inner.remove(bytes(sessionKey));
+        if (layout().hasHeaders()) {
+            format.change(context, null, headers -> {
+                inner.remove(bytes(sessionKey, headers));
+                return null;
+            });
+        } else {
+            inner.remove(bytes(sessionKey, null));
+        }
     }
 
     @Override

@@ -1,17 +1,24 @@
 package moldau.streams.engine.store;
 
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.MultiVersionedKeyQuery;
 import moldau.streams.query.PositionBound;
 import moldau.streams.query.Query;
 import moldau.streams.query.QueryConfig;
 import moldau.streams.query.QueryResult;
+import moldau.streams.query.ResultOrder;
 import moldau.streams.query.VersionedKeyQuery;
 import moldau.streams.state.VersionedBytesStore;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.VersionedRecord;
+import moldau.streams.state.VersionedRecordIterator;
 
 /// A versioned store of objects over one of bytes. Its changes are never held back, as each is a
 /// version of its own.
@@ -89,13 +96,64 @@ final class TypedVersions<K, V>
     @Override
     public <R> QueryResult<R> query(
             Query<R> query, PositionBound positionBound, QueryConfig config) {
+        if ((Object) query instanceof MultiVersionedKeyQuery<?, ?> many && from(many) > to(many)) {
+            throw new IllegalArgumentException("The query asks for versions from " + many.fromTime().get() + " to "
+                    + many.toTime().get() + ", which is earlier. Swap the two.");
+        }
         return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
     }
 
     @SuppressWarnings("unchecked")
     private Object answer(Query<?> query) {
+        if ((Object) query instanceof MultiVersionedKeyQuery<?, ?> many && inner instanceof DiskVersions disk) {
+            return versions(disk, (MultiVersionedKeyQuery<K, V>) many);
+        }
         if (!((Object) query instanceof VersionedKeyQuery<?, ?> one)) return StoreQueries.UNKNOWN;
-        return one.asOfTimestamp().isPresent()
-                ? get((K) one.key(), one.asOfTimestamp().get().toEpochMilli()) : get((K) one.key());
+        if (one.asOfTimestamp().isEmpty()) return get((K) one.key());
+        long time = one.asOfTimestamp().get().toEpochMilli();
+        if (!(inner instanceof DiskVersions disk)) return get((K) one.key(), time);
+        List<VersionedRecord<byte[]>> valid = disk.versions(keys.write((K) one.key()), time, time);
+        return valid.isEmpty() ? null : typed(valid.getFirst());
+    }
+
+    private static long from(MultiVersionedKeyQuery<?, ?> query) {
+        return query.fromTime().map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
+    }
+
+    private static long to(MultiVersionedKeyQuery<?, ?> query) {
+        return query.toTime().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+    }
+
+    /// Newest first, unless the other order is asked for.
+    private VersionedRecordIterator<V> versions(DiskVersions disk, MultiVersionedKeyQuery<K, V> query) {
+        List<VersionedRecord<byte[]>> all = disk.versions(keys.write(query.key()), from(query), to(query));
+        Iterator<VersionedRecord<byte[]>> found =
+                (query.resultOrder() == ResultOrder.ASCENDING ? all : all.reversed()).iterator();
+        return new VersionedRecordIterator<>() {
+            private boolean isClosed;
+
+            @Override
+            public boolean hasNext() {
+                if (isClosed) throw new IllegalStateException("These versions were closed; ask the store again.");
+                return found.hasNext();
+            }
+
+            @Override
+            public VersionedRecord<V> next() {
+                if (!hasNext()) throw new NoSuchElementException();
+                return typed(found.next());
+            }
+
+            @Override
+            public void close() {
+                isClosed = true;
+            }
+        };
+    }
+
+    private VersionedRecord<V> typed(VersionedRecord<byte[]> stored) {
+        V value = format.logged(stored.value());
+        return stored.validTo().map(end -> new VersionedRecord<>(value, stored.timestamp(), end))
+                .orElseGet(() -> new VersionedRecord<>(value, stored.timestamp()));
     }
 }

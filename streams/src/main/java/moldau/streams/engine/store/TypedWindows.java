@@ -1,5 +1,6 @@
 package moldau.streams.engine.store;
 
+import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
@@ -26,8 +27,7 @@ import moldau.streams.state.WindowStoreIterator;
 ///
 /// @param <E> what the store has for a window
 /// @param <V> the value in it
-class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Laid, Releasing,
-        HoldsBack<Windowed<K>, V> {
+class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Laid {
     private final WindowStore<Bytes, byte[]> inner;
     private final long windowSizeMs;
     private final Keys<K> keys;
@@ -64,7 +64,7 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     }
 
     Meaning<K, V> meaning() {
-        return new Meaning<>(keys, format, this::window);
+        return new Meaning<>(keys, format, key -> window(key, null));
     }
 
     @Override
@@ -81,32 +81,27 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     }
 
     @Override
-    public boolean release() {
-        return inner instanceof Releasing releasing && releasing.release();
+    public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
+        return inner instanceof KeptWindows kept && kept.listenToBytes((key, stored, old, timestamp, headers) ->
+                listener.flushed(window(key, format.headers(stored, headers)),
+                        format.value(stored), format.value(old), timestamp, headers), withOldValues);
     }
 
-    @Override
-    public void forget() {
-        if (inner instanceof Releasing releasing) releasing.forget();
-    }
-
-    @Override
-    public boolean listen(Flushed<Windowed<K>, V> listener, boolean withOldValues) {
-        return inner instanceof KeptWindows kept && kept.listen((key, stored, old, origin) ->
-                listener.flushed(window(key), format.value(stored), format.value(old),
-                        stored == null ? origin.timestamp()
-                                : format.layout().timestamp(stored, origin.timestamp()),
-                        origin.headers()), withOldValues);
-    }
-
-    private Windowed<K> window(Bytes windowKey) {
-        return WindowKey.windowed(keys.read(WindowKey.key(windowKey.get())),
+    private Windowed<K> window(Bytes windowKey, Headers headers) {
+        return WindowKey.windowed(keys.read(WindowKey.key(windowKey.get()), headers),
                 WindowKey.start(windowKey.get()), windowSizeMs);
     }
 
     @Override
     public void put(K key, E value, long windowStartTimestamp) {
-        inner.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
+        if (layout().hasHeaders()) {
+            format.change(context, value, headers -> {
+                inner.put(keys.write(key, headers), format.write(value, headers), windowStartTimestamp);
+                return null;
+            });
+        } else {
+            inner.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
+        }
     }
 
     @Override
@@ -120,7 +115,8 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
 
     private KeyValueIterator<Windowed<K>, E> typed(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return new Mapped<>(entries, keys::read, format::read);
+        return layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+                : new Mapped<>(entries, keys::read, format::read);
     }
 
     @Override
@@ -202,7 +198,7 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
 
     private EntryRecords<Windowed<K>, V, Windowed<Bytes>> records(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return new EntryRecords<>(entries, entry -> new Record<>(keys.read(entry.key),
+        return new EntryRecords<>(entries, entry -> new Record<>(keys.read(entry.key, HeaderBytes.read(entry.value)),
                 format.value(entry.value), Math.max(0, layout().timestamp(entry.value, -1)),
                 HeaderBytes.read(entry.value)));
     }

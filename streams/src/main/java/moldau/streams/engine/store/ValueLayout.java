@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import java.util.Arrays;
 import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HeadersBytesStore;
 import moldau.streams.state.TimestampedBytesStore;
@@ -25,7 +26,9 @@ public enum ValueLayout {
     /// The value alone; null stays null.
     byte[] value(byte[] stored) {
         if (stored == null || this == PLAIN) return stored;
-        return Arrays.copyOfRange(stored, valueAt(stored), stored.length);
+        int valueAt = valueAt(stored);
+        assert valueAt <= stored.length : stored.length + " bytes are too few for a value that is " + this;
+        return Arrays.copyOfRange(stored, valueAt, stored.length);
     }
 
     int valueAt(byte[] stored) {
@@ -37,8 +40,21 @@ public enum ValueLayout {
         };
     }
 
-    /// @param otherwise for stores that keep none
+    boolean hasHeaders() {
+        return this == HEADERS || this == AGGREGATED;
+    }
+
+    /// The headers of a change in the changelog: the value's own, and for a delete those of the record at work.
+    ///
+    /// @return null for stores that keep none
+    Headers logged(byte[] stored, StoreContext context) {
+        if (!hasHeaders()) return null;
+        return stored == null ? new RecordHeaders(context.headers()) : HeaderBytes.read(stored);
+    }
+
+    /// @param otherwise for deletes, and for stores that keep none
     long timestamp(byte[] stored, long otherwise) {
+        if (stored == null) return otherwise;
         return switch (this) {
             case PLAIN, AGGREGATED -> otherwise;
             case TIMESTAMPED -> Longs.at(stored, 0);

@@ -39,6 +39,7 @@ record VersionRow(long end, List<Version> versions) {
     }
 
     byte[] write() {
+        assert versions.isEmpty() || versions.getLast().begin <= end : "a version ends before it begins";
         int length = HEAD_BYTES;
         for (Version each : versions) {
             length += VERSION_BYTES + (each.value == null ? 0 : each.value.length);

@@ -23,6 +23,7 @@ final class WindowKey {
     }
 
     static long start(byte[] bytes) {
+        assert bytes.length >= SUFFIX_BYTES : bytes.length + " bytes are no key of a window";
         return Longs.at(bytes, bytes.length - SUFFIX_BYTES);
     }
 

@@ -48,6 +48,8 @@ final class PartitionInput {
     }
 
     void add(List<ConsumerRecord<byte[], byte[]>> records) {
+        assert records.isEmpty() || waiting.isEmpty() || waiting.getLast().offset() < records.getFirst().offset()
+                : "records of " + partition + " come twice or out of order";
         waiting.addAll(records);
         advance();
     }

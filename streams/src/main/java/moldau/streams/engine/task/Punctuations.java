@@ -3,6 +3,7 @@ package moldau.streams.engine.task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.processor.Cancellable;
@@ -35,7 +36,7 @@ final class Punctuations {
 
         /// Moves to the next time on the grid that is still to come.
         void move(long nowMs) {
-            atMs += ((nowMs - atMs) / intervalMs + 1) * intervalMs;
+            atMs = Times.sum(nowMs - (nowMs - atMs) % intervalMs, intervalMs);
         }
 
         @Override
@@ -56,7 +57,7 @@ final class Punctuations {
         long intervalMs = interval(interval);
         long firstMs = switch (type) {
             case STREAM_TIME -> 0;
-            case WALL_CLOCK_TIME -> task.now.wallClockMs + intervalMs;
+            case WALL_CLOCK_TIME -> Times.sum(task.now.wallClockMs, intervalMs);
         };
         return add(new Due(node, callback, intervalMs, firstMs), type);
     }

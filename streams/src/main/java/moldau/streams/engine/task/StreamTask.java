@@ -13,6 +13,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
@@ -204,7 +205,7 @@ public final class StreamTask {
                 inlet.deadlineMs = -1;
                 wait = true;
             } else {
-                if (inlet.deadlineMs < 0) inlet.deadlineMs = nowMs + idleMsMax;
+                if (inlet.deadlineMs < 0) inlet.deadlineMs = Times.sum(nowMs, idleMsMax);
                 wait |= nowMs < inlet.deadlineMs;
             }
         }

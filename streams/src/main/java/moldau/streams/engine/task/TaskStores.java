@@ -16,9 +16,8 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.KeyValue;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
-import moldau.streams.engine.store.Abandoning;
 import moldau.streams.engine.store.Cache;
-import moldau.streams.engine.store.Releasing;
+import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StorePosition;
@@ -82,7 +81,7 @@ final class TaskStores implements StoreContext {
         do {
             released = false;
             for (StateStore store : stores.values()) {
-                if (store instanceof Releasing holding) released |= holding.release();
+                if (store instanceof ManagedStore holding) released |= holding.release();
             }
         } while (released);
     }
@@ -90,7 +89,7 @@ final class TaskStores implements StoreContext {
     /// Drops what caches have.
     void forget() {
         for (StateStore store : stores.values()) {
-            if (store instanceof Releasing holding) holding.forget();
+            if (store instanceof ManagedStore holding) holding.forget();
         }
     }
 
@@ -113,6 +112,8 @@ final class TaskStores implements StoreContext {
     /// Puts records of a changelog back.
     void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
         Restoring store = restoring.get(name);
+        assert records.isEmpty() || records.getFirst().offset() <= records.getLast().offset()
+                : "the changelog of " + name + " comes out of order";
         if (store.restore instanceof RestoresRecords whole) {
             for (ConsumerRecord<byte[], byte[]> raw : records) {
                 whole.restore(raw.key(), raw.value(), raw.timestamp(), raw.headers());
@@ -187,8 +188,8 @@ final class TaskStores implements StoreContext {
         RuntimeException first = null;
         for (StateStore store : stores.values()) {
             try {
-                if (clean) store.close();
-                else Abandoning.abandon(store);
+                if (!clean && store instanceof ManagedStore managed) managed.abandon();
+                else store.close();
             } catch (RuntimeException failed) {
                 if (first == null) first = failed;
             }
@@ -216,6 +217,7 @@ final class TaskStores implements StoreContext {
             String store, byte[] key, byte[] value, long timestampMs, Headers headers) {
         SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
         if (changelog == null || changelog.isSource()) return;
+        assert key != null : "a change of " + store + " without a key cannot be compacted";
         around.output().send(
                 changelog.name(), task.id().partition(), key, value, timestampMs, headers);
     }
@@ -250,6 +252,11 @@ final class TaskStores implements StoreContext {
     @Override
     public Headers headers() {
         return task.now.headers;
+    }
+
+    @Override
+    public void headers(Headers headers) {
+        task.now.forwarded(task.now.timestamp, headers);
     }
 
     @Override
