@@ -23,17 +23,23 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What people install has no simulated machine in it; tests of all modules need it. -->
+        <!-- The jar that programs get has no simulated machine in it. Tests take that by the classifier `sim`. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>real-machine</id>
+            <id>default-jar</id>
+            <configuration>
+              <excludes><exclude>moldau/base/sim/**</exclude></excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>simulated-machine</id>
             <phase>package</phase>
             <goals><goal>jar</goal></goals>
             <configuration>
-              <classifier>real</classifier>
-              <excludes><exclude>moldau/base/sim/**</exclude></excludes>
+              <classifier>sim</classifier>
+              <includes><include>moldau/base/sim/**</include></includes>
             </configuration>
           </execution>
         </executions>

@@ -9,7 +9,8 @@ find_trials() {
   if [ ! -e "$classes/.built" ] || [ "$LIB/.built" -nt "$classes/.built" ] || [ -n "$(newer_trial "$classes")" ]; then
     say "moldau: building the trials ..."
     mkdir -p "$classes"
-    find "$MOLDAU_HOME/trials/src/main/java" -name '*.java' > "$classes/sources"
+    # The simulated machine is in none of the jars that are run.
+    find "$MOLDAU_HOME/trials/src/main/java" "$MOLDAU_HOME/base/src/main/java/moldau/base/sim" -name '*.java' > "$classes/sources"
     "$JDK/bin/javac" -nowarn -proc:none -parameters --release 25 -cp "$LIB/*" -d "$classes" \
       "@$classes/sources" || exit 1
     touch "$classes/.built"

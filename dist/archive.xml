@@ -22,16 +22,7 @@
       <directory>../cli/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <includes><include>*.jar</include></includes>
-      <excludes><exclude>moldau-base-*.jar</exclude></excludes>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>
-  <files>
-    <file>
-      <source>../base/target/moldau-base-${project.version}-real.jar</source>
-      <outputDirectory>lib</outputDirectory>
-      <destName>moldau-base-${project.version}.jar</destName>
-      <fileMode>0644</fileMode>
-    </file>
-  </files>
 </assembly>
