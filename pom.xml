@@ -33,6 +33,7 @@
     <module>demo</module>
     <module>cli</module>
     <module>trials</module>
+    <module>kafka-tests</module>
   </modules>
 
   <properties>
@@ -69,13 +70,16 @@
     <simulation.from>20480</simulation.from>
     <simulation.mutants>false</simulation.mutants>
 
-    <surefire.args>-ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.args>
+    <!-- Tests with JUnit's tag `long` are left to -Plong, and to whoever names them by -Dtest. -->
+    <excludedGroups>long</excludedGroups>
+    <surefire.args>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.args>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><version>${project.version}</version><classifier>sim</classifier></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-replication</artifactId><version>${project.version}</version></dependency>
@@ -155,7 +159,11 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <fork>true</fork>
             <compilerArgs>
+              <!-- A run of javac is over before the second compiler's work would pay. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
               <arg>-Xlint:all,-serial,-processing,-options,-this-escape,-cast,-restricted,-overloads</arg>
             </compilerArgs>
           </configuration>
@@ -191,10 +199,36 @@
       <modules><module>dist</module></modules>
     </profile>
     <profile>
+      <!-- mvn -Plong verify: what mvn verify leaves out, and nothing else. -->
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Pkafka-tests [-Dkafka.tests=TopologyTest]: docs/testing.md -->
+      <id>kafka-tests</id>
+      <properties>
+        <test>ApacheSuiteTest</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build><defaultGoal>verify</defaultGoal></build>
+    </profile>
+    <profile>
       <!-- mvn -Ptorture -pl trials -am test [-Dtorture.rounds=100] [-Dtorture.seed=7]: CONTRIBUTING.md -->
       <id>torture</id>
       <properties>
         <test>TortureTest,ReplacementTest,MixedQuorumTest</test>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <torture.rounds>100</torture.rounds>
       </properties>
@@ -204,6 +238,7 @@
       <id>bank</id>
       <properties>
         <test>BankTest</test>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <bank.kills>20</bank.kills>
       </properties>
@@ -213,6 +248,7 @@
       <id>failover</id>
       <properties>
         <test>FailoverTimes</test>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failover.rounds>10</failover.rounds>
       </properties>
@@ -222,6 +258,7 @@
       <id>nightly</id>
       <properties>
         <test>SwarmTest,MutantsTest,SimulationTest,Mixed*Test,ReplacementTest,TortureTest</test>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <torture.rounds>100</torture.rounds>
         <simulation.seeds>20000</simulation.seeds>

@@ -11,6 +11,10 @@
   <name>moldau-trials</name>
   <description>Whole clusters on trial: simulated, against real Kafka clients and brokers, under upgrade.</description>
 
+  <properties>
+    <trials.forks>2C</trials.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
@@ -28,6 +32,7 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kerby</groupId><artifactId>kerb-simplekdc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -37,6 +42,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Trials mostly wait for nodes, so more of them run at once than there are cores. -->
+          <forkCount>${trials.forks}</forkCount>
           <systemPropertyVariables>
             <torture.rounds>${torture.rounds}</torture.rounds>
             <bank.kills>${bank.kills}</bank.kills>

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.JavaCommand;
 
 /// Our node in a process of its own: on free ports, on a directory that outlives it.
 public final class NodeProcess implements AutoCloseable {
@@ -44,13 +45,7 @@ public final class NodeProcess implements AutoCloseable {
         starts++;
         try {
             Path properties = properties(more);
-            var command = new ArrayList<String>(List.of(
-                    System.getProperty("java.home") + "/bin/java", "-Xmx256m", "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1", "-ea:moldau...", "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow", "-cp", classPath(), "moldau.cli.Main",
-                    "server", "start", "-c", properties.toString()));
-            command.addAll(1, options);
-            process = new ProcessBuilder(command)
+            process = new ProcessBuilder(JavaCommand.server(options, "server", "start", "-c", properties.toString()))
                     .redirectErrorStream(true)
                     .redirectOutput(log().toFile())
                     .start();
@@ -85,7 +80,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     public static String classPath() {
-        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        return JavaCommand.classPath();
     }
 
     Path data() {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.JavaCommand;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ class ReadmeTest {
     @Test
     void theTourOfTheReadmeWorks() throws Exception {
         Assumptions.assumeTrue(Files.exists(LIB.resolve("moldau-cli.jar")), "cli is not packaged in this build");
+        JavaCommand.train();
         List<String> commands = commands(Files.readAllLines(ROOT.resolve("README.md")));
         assertTrue(commands.contains("./moldau"), commands.toString());
         int port = FreePort.next();
@@ -85,7 +87,8 @@ class ReadmeTest {
     /// What the tour promises to show.
     private static void check(String command, String output) {
         if (command.contains("consume clicks --from-beginning") || command.contains("-g app")) {
-            for (String value : List.of("one", "two", "three")) assertTrue(output.contains(value), command + "\n" + output);
+            for (String value : List.of("one", "two", "three")) assertTrue(output.contains(value),
+                    command + "\n" + output);
         }
         if (command.endsWith("moldau topics")) assertTrue(output.contains("clicks"), output);
         if (command.endsWith("moldau groups")) assertTrue(output.contains("app"), output);

@@ -1,10 +1,14 @@
 package moldau.trials.nodes;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Ports for nodes that are told theirs before they run, and that find them again after a restart.
@@ -18,9 +22,9 @@ public final class FreePort {
     /// Where the ports end that outgoing connections do not take, unless those take nearly all.
     static final int END = Math.max(firstOutgoing(), LOWEST + COUNT_MIN);
     private static final int PAIRS = (END - LOWEST) / 2;
-    /// Processes that run at once have ids close together: they begin far from each other.
-    private static final int PAIRS_OF_A_PROCESS = 500;
-    private static final AtomicLong NEXT = new AtomicLong(ProcessHandle.current().pid() * PAIRS_OF_A_PROCESS);
+    private static final AtomicLong NEXT = new AtomicLong(ProcessHandle.current().pid());
+    /// Tests run in several processes at once. Each locks the byte of a port that it takes, until it ends.
+    private static final FileChannel TAKEN = openTaken();
 
     private FreePort() {}
 
@@ -28,9 +32,28 @@ public final class FreePort {
     public static int next() {
         for (int tries = 0; tries < PAIRS; tries++) {
             int port = LOWEST + 2 * (int) (NEXT.getAndIncrement() % PAIRS);
-            if (isFree(port) && isFree(port + 1)) return port;
+            if (isOurs(port) && isFree(port) && isFree(port + 1)) return port;
         }
         throw new AssertionError("no free port from " + LOWEST + " to " + END);
+    }
+
+    private static FileChannel openTaken() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "moldau-ports-" + System.getProperty("user.name"));
+        try {
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isOurs(int port) {
+        try {
+            return TAKEN.tryLock(port, 1, false) != null;
+        } catch (OverlappingFileLockException takenHereBefore) {
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isFree(int port) {

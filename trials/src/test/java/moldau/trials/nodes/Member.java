@@ -154,24 +154,17 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    /// As `-Dmoldau.launcher=./moldau` says users start it, with its AOT cache; else from the classes
-    /// that were just compiled.
+    /// `-Dmoldau.launcher=./moldau` has ours started with the very flags that users get.
     private List<String> command(Path file) {
-        String launcher = System.getProperty("moldau.launcher", "");
-        if (make == Make.MOLDAU && !launcher.isEmpty()) {
-            return List.of(launcher, "server", "start", "-c", file.toString());
+        if (make == Make.APACHE) {
+            return List.of(System.getProperty("java.home") + "/bin/java", "-Xmx400m", "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow", "-cp", JavaCommand.classPath(), "kafka.Kafka",
+                    file.toString());
         }
-        var command = new ArrayList<String>(List.of(
-                System.getProperty("java.home") + "/bin/java", "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow", "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
-        command.addAll(switch (make) {
-            case MOLDAU -> List.of("-Xmx256m", "-ea:moldau...", "moldau.cli.Main", "server", "start", "-c");
-            case APACHE -> List.of("-Xmx400m", "kafka.Kafka");
-        });
-        command.add(file.toString());
-        return command;
+        String launcher = System.getProperty("moldau.launcher", "");
+        return launcher.isEmpty() ? JavaCommand.server(List.of(), "server", "start", "-c", file.toString())
+                : List.of(launcher, "server", "start", "-c", file.toString());
     }
 
     private void format() {

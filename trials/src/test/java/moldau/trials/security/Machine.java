@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import moldau.trials.node.NodeProcess;
+import moldau.trials.nodes.JavaCommand;
 
 /// A folder in which people type `moldau`, as they would on a machine of their own.
 final class Machine implements AutoCloseable {
@@ -52,10 +52,8 @@ final class Machine implements AutoCloseable {
 
     /// @param input what is typed while it runs
     Running start(String input, String... words) throws IOException {
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-ea:moldau...", "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow", "-cp", NodeProcess.classPath(), "moldau.cli.Main"));
-        command.addAll(List.of(words));
+        boolean isNode = words.length == 0 || words[0].startsWith("-") || List.of(words).contains("start");
+        List<String> command = isNode ? JavaCommand.server(List.of(), words) : JavaCommand.tool(words);
         Path out = home.resolve("said" + outputs++);
         Process process = new ProcessBuilder(command).directory(home.toFile())
                 .redirectErrorStream(true).redirectOutput(out.toFile()).start();
