@@ -112,6 +112,10 @@ find_letters() {
 
 # run FILE.java [ARGS...]: a program in one file, with our client and Streams at hand.
 run() {
+  case ${1:-} in -h | --help)
+    printf '%s\n' "usage: moldau run FILE.java [ARGS...]" "  a program in one file, with our client and Streams at hand"
+    exit 0 ;;
+  esac
   if [ $# -lt 1 ] || [ ! -r "$1" ]; then
     say "usage: moldau run FILE.java [ARGS...]"
     [ $# -lt 1 ] || say "  there is no file $1 to read"

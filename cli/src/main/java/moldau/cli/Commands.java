@@ -1,6 +1,10 @@
 package moldau.cli;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
@@ -10,12 +14,15 @@ import moldau.cli.group.Group;
 import moldau.cli.group.GroupList;
 import moldau.cli.kafka.Scripts;
 import moldau.cli.migrate.MigrateCommand;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerStart;
 import moldau.cli.server.ServerStatus;
 import moldau.cli.server.ServerStop;
 import moldau.cli.server.Training;
+import moldau.cli.session.Session;
 import moldau.cli.stream.StreamCommand;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -32,13 +39,30 @@ import moldau.server.Version;
 
 /// Finds the command that the first words name.
 final class Commands {
-    private static final List<String> NAMES = List.of("server", "topics", "topic", "produce",
-            "consume", "groups", "group", "stream", "txn", "acl", "cluster", "quorum", "broker", "balance", "top",
-            "user", "demo", "migrate", "completion", "help", "version");
+    /// Every command, with the verbs of which one follows it. Help, completion and the tests walk this.
+    static final SequencedMap<String, List<String>> TABLE = table(
+            "server start stop status invite",
+            "topics",
+            "topic create describe alter trim delete",
+            "produce",
+            "consume",
+            "groups",
+            "group describe members reset delete",
+            "stream ls describe topology reset",
+            "txn ls describe abort",
+            "acl ls grant revoke explain",
+            "cluster up status kill stop start down",
+            "quorum status join leave",
+            "broker ls drain",
+            "balance",
+            "top",
+            "user add ls rm",
+            "demo analytics",
+            "migrate imports",
+            "completion bash zsh fish",
+            "help",
+            "version");
 
-    /// Those of which a verb follows.
-    private static final List<String> NOUNS = List.of("server", "topic", "group", "stream", "txn", "acl", "cluster",
-            "quorum", "broker", "user");
     private static final List<String> HELP = List.of("-h", "--help");
     private static final String TEXT = """
             moldau                    a broker and controller for development, here
@@ -56,7 +80,7 @@ final class Commands {
             moldau produce TOPIC      each line of the input becomes an event
             moldau consume TOPIC      --from-beginning, -o offset, -n count, --exit
             moldau groups             all groups
-            moldau group describe|reset|delete NAME
+            moldau group describe|members|reset|delete NAME
             moldau txn ls             transactions: --open; describe ID, abort ID
 
             moldau stream ls          applications that transform streams, and their lag
@@ -87,12 +111,25 @@ final class Commands {
 
     private Commands() {}
 
+    private static SequencedMap<String, List<String>> table(String... lines) {
+        var table = new LinkedHashMap<String, List<String>>();
+        for (String line : lines) {
+            List<String> words = List.of(line.split(" "));
+            table.put(words.getFirst(), words.subList(1, words.size()));
+        }
+        return Collections.unmodifiableSequencedMap(table);
+    }
+
+    private static boolean hasVerbs(String command) {
+        return !TABLE.getOrDefault(command, List.of()).isEmpty();
+    }
+
     static int run(Terminal terminal, List<String> words) {
         if (words.isEmpty()) return start(terminal, words);
         String first = words.getFirst();
         List<String> rest = words.subList(1, words.size());
-        if (NOUNS.contains(first) && !rest.isEmpty() && HELP.contains(rest.getFirst())) {
-            return help(terminal, first);
+        if (hasVerbs(first) && !rest.isEmpty() && HELP.contains(rest.getFirst())) {
+            return helpOfNoun(terminal, first);
         }
         return switch (first) {
             case "server" -> server(terminal, rest);
@@ -114,15 +151,15 @@ final class Commands {
             case "demo" -> DemoCommand.run(terminal, rest);
             case "migrate" -> MigrateCommand.run(terminal, rest);
             case "completion" -> Completion.script(terminal, rest);
-            case "complete" -> Completion.complete(terminal, rest, NAMES);
-            case "help", "-h", "--help" -> help(terminal);
-            case "version", "-V", "--version" -> version(terminal);
+            case "complete" -> Completion.complete(terminal, rest);
+            case "help", "-h", "--help" -> help(terminal, rest);
+            case "version", "-V", "--version" -> version(terminal, rest);
             case "train" -> Training.serve(rest);
             case "tour" -> Training.tour(Main::run, String.join(" ", rest));
             default -> {
                 if (first.startsWith("kafka-")) yield Scripts.run(terminal, first, rest);
                 if (first.startsWith("-") || first.endsWith(".properties")) yield start(terminal, words);
-                throw Failure.unknownVerb("moldau", first, NAMES);
+                throw Failure.unknownVerb("moldau", first, List.copyOf(TABLE.keySet()));
             }
         };
     }
@@ -144,24 +181,37 @@ final class Commands {
         };
     }
 
-    private static int version(Terminal terminal) {
-        terminal.out().println(Version.text());
+    private static int version(Terminal terminal, List<String> words) {
+        Grammar grammar = new Grammar("moldau version").flag("-h,--help", "this");
+        if (Session.read(terminal, grammar, words) != null) terminal.out().println(Version.text());
         return Exit.OK;
     }
 
-    private static int help(Terminal terminal) {
-        terminal.out().print(TEXT);
-        return Exit.OK;
+    private static int help(Terminal terminal, List<String> words) {
+        Grammar grammar = new Grammar("moldau help [COMMAND] [VERB]").flag("-h,--help", "this");
+        Arguments given = Session.read(terminal, grammar, words);
+        if (given == null) return Exit.OK;
+        if (given.words().isEmpty()) {
+            terminal.out().print(TEXT);
+            return Exit.OK;
+        }
+        String command = given.words().getFirst();
+        // The launcher runs programs itself.
+        if (command.equals("run")) return helpOfNoun(terminal, command);
+        if (!TABLE.containsKey(command)) throw Failure.unknownVerb("moldau", command, List.copyOf(TABLE.keySet()));
+        var asked = new ArrayList<>(given.words());
+        asked.add("--help");
+        return run(terminal, asked);
     }
 
     /// The lines of one noun, with those that go on below them.
-    private static int help(Terminal terminal, String noun) {
+    private static int helpOfNoun(Terminal terminal, String noun) {
         boolean isOurs = false;
         for (String line : TEXT.lines().toList()) {
             isOurs = line.startsWith("moldau " + noun + " ") || isOurs && line.startsWith(" ");
             if (isOurs) terminal.out().println(line);
         }
-        terminal.out().println("Each with a verb and --help says more.");
+        if (hasVerbs(noun)) terminal.out().println("Each with a verb and --help says more.");
         return Exit.OK;
     }
 }

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.cli.local.NodeFolders;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -48,20 +50,6 @@ final class Completion {
             """;
     private static final Map<String, String> SCRIPTS = Map.of("bash", BASH, "zsh", ZSH, "fish", FISH);
 
-    private static final Map<String, List<String>> VERBS = Map.ofEntries(
-            Map.entry("server", List.of("start", "stop", "status", "invite")),
-            Map.entry("topic", List.of("create", "describe", "alter", "trim", "delete")),
-            Map.entry("group", List.of("describe", "members", "reset", "delete")),
-            Map.entry("stream", List.of("ls", "describe", "topology", "reset")),
-            Map.entry("txn", List.of("ls", "describe", "abort")),
-            Map.entry("cluster", List.of("up", "status", "kill", "stop", "start", "down")),
-            Map.entry("quorum", List.of("status", "join", "leave")),
-            Map.entry("broker", List.of("ls", "drain")),
-            Map.entry("acl", List.of("ls", "grant", "revoke", "explain")),
-            Map.entry("user", List.of("add", "ls", "rm")),
-            Map.entry("demo", List.of("analytics")),
-            Map.entry("migrate", List.of("imports")),
-            Map.entry("completion", List.of("bash", "zsh", "fish")));
     private static final Set<String> TOPIC_FOLLOWS = Set.of("produce", "consume", "topic describe", "topic alter",
             "topic trim", "topic delete", "-t", "--topic");
     private static final Set<String> GROUP_FOLLOWS = Set.of("group describe", "group members", "group reset",
@@ -75,7 +63,11 @@ final class Completion {
     private Completion() {}
 
     static int script(Terminal terminal, List<String> words) {
-        String script = words.size() == 1 ? SCRIPTS.get(words.getFirst()) : null;
+        Grammar grammar = new Grammar("moldau completion bash|zsh|fish\n  prints a script by which that shell completes"
+                + " commands, options, topics and groups").flag("-h,--help", "this");
+        Arguments given = Session.read(terminal, grammar, words);
+        if (given == null) return Exit.OK;
+        String script = SCRIPTS.get(given.word(""));
         if (script == null) {
             throw Failure.usage("for which shell?")
                     .hint("bash", "source <(moldau completion bash)")
@@ -86,35 +78,33 @@ final class Completion {
         return Exit.OK;
     }
 
-    /// @param commands the first words there are
-    static int complete(Terminal terminal, List<String> words, List<String> commands) {
+    static int complete(Terminal terminal, List<String> words) {
         List<String> line = !words.isEmpty() && words.getFirst().equals("--") ? words.subList(1, words.size()) : words;
         String begun = line.isEmpty() ? "" : line.getLast();
         List<String> before = line.isEmpty() ? line : line.subList(0, line.size() - 1);
-        for (String each : candidates(terminal, before, begun, commands)) {
+        for (String each : candidates(terminal, before, begun)) {
             if (each.startsWith(begun) && PLAIN.matcher(each).matches()) terminal.out().println(each);
         }
         return Exit.OK;
     }
 
-    private static Iterable<String> candidates(
-            Terminal terminal, List<String> before, String begun, List<String> commands) {
-        if (before.isEmpty()) return commands;
+    private static Iterable<String> candidates(Terminal terminal, List<String> before, String begun) {
+        if (before.isEmpty()) return Commands.TABLE.keySet();
         String command = before.getFirst();
-        if (!commands.contains(command)) return List.of();
-        if (begun.startsWith("-")) return options(before);
+        List<String> verbs = Commands.TABLE.get(command);
+        if (verbs == null) return List.of();
+        if (begun.startsWith("-")) return options(before.subList(0, verbs.isEmpty() ? 1 : Math.min(2, before.size())));
         String last = before.getLast();
-        if (before.size() == 1 && VERBS.containsKey(command)) return VERBS.get(command);
-        boolean isNamed = VERBS.containsKey(command) ? before.size() == 2 : before.size() == 1;
+        if (before.size() == 1 && !verbs.isEmpty()) return verbs;
+        boolean isNamed = before.size() == (verbs.isEmpty() ? 1 : 2);
         String place = isNamed ? String.join(" ", before) : last;
         if (TOPIC_FOLLOWS.contains(place)) return names(terminal, before, true);
         return GROUP_FOLLOWS.contains(place) ? names(terminal, before, false) : List.of();
     }
 
     /// Those that the command's own help names.
-    private static Iterable<String> options(List<String> before) {
-        var asked = new ArrayList<>(before.subList(0, VERBS.containsKey(before.getFirst())
-                ? Math.min(2, before.size()) : 1));
+    private static Iterable<String> options(List<String> command) {
+        var asked = new ArrayList<>(command);
         asked.add("--help");
         var help = new ByteArrayOutputStream();
         var out = new PrintStream(help, true, StandardCharsets.UTF_8);

@@ -15,12 +15,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.base.os.OsWorld;
-import moldau.broker.Node;
-import moldau.broker.config.NodeSettings;
-import moldau.broker.connection.BoundListener;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
+import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,28 +28,21 @@ class TourTest {
     @TempDir
     static Path folder;
 
-    private static OsWorld world;
-    private static Node node;
+    private static Server server;
     private static String address;
 
     private record Said(int exit, String out, String err) {}
 
     @BeforeAll
     static void start() {
-        var changes = Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                "log.dirs", folder.resolve("data").toString());
-        var good = (NodeSettings.Read.Good) NodeSettings.development(changes);
-        world = new OsWorld(OsWorld.Options.standard());
-        node = Node.start(world, good.node(), "");
-        for (BoundListener each : node.doors()) {
-            if (!each.controller()) address = each.bound().toString();
-        }
+        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", folder.resolve("data").toString(), "moldau.http.listeners", ""));
+        address = server.bootstrapServers();
     }
 
     @AfterAll
     static void stop() {
-        node.stop();
-        world.close();
+        server.close();
     }
 
     private static Said say(String input, String... words) {

@@ -45,7 +45,7 @@ public final class AclCommand {
 
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau acl ls [USER] [-o json]")
-                .value("-o,--output", "json", "a line of JSON each"), words);
+                .choice("-o,--output", "json", "a line of JSON each"), words);
         if (given == null) return Exit.OK;
         String user = given.word("");
         return Session.run(terminal, given, null, cluster -> {
@@ -144,7 +144,12 @@ public final class AclCommand {
         ResourceType type = Rules.resourceType(words.get(at));
         if (!TYPES.contains(type)) throw given.grammar().misused("there are no rules about " + words.get(at));
         String name = at + 1 < words.size() ? words.get(at + 1) : "";
-        if (type == ResourceType.CLUSTER) name = ResourceType.CLUSTER_NAME;
+        if (type == ResourceType.CLUSTER) {
+            if (!List.of("", "*", ResourceType.CLUSTER_NAME).contains(name)) {
+                throw given.grammar().misused("did not expect '" + name + "': the cluster needs no name");
+            }
+            name = ResourceType.CLUSTER_NAME;
+        }
         if (name.isEmpty()) throw given.grammar().misused("which " + Rules.word(type) + "? * means all");
         boolean isPrefix = name.length() > 1 && name.endsWith("*");
         String plain = isPrefix ? name.substring(0, name.length() - 1) : name;

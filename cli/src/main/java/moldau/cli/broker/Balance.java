@@ -17,7 +17,7 @@ public final class Balance {
                 .flag("--plan", "show what would change; this is the default")
                 .flag("--apply", "do it").flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
-        given.word("");
+        given.exclude("--plan", "--apply");
         int replicas = given.integer("--replicas", 0);
         if (given.has("--replicas") && (replicas < 1 || replicas > 100)) {
             throw given.grammar().misused("--replicas is 1 to 100");

@@ -27,7 +27,6 @@ public final class BrokerCommand {
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau broker ls"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> {
             Plan plan = new Moving(terminal, cluster).plan();
             MetadataResponse heard = cluster.admin().links().metadata(List.of(), false);

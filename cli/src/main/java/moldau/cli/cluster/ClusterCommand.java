@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import moldau.cli.local.Launcher;
 import moldau.cli.local.LocalCluster;
 import moldau.cli.local.LocalNode;
 import moldau.cli.options.Arguments;
@@ -20,6 +21,8 @@ import moldau.cli.terminal.Terminal;
 public final class ClusterCommand {
     private static final List<String> VERBS = List.of("up", "status", "kill", "stop", "start", "down");
     private static final int NODES_MAX = 9;
+    private static final int PORT_MAX = 65_000;
+    private static final int PORTS_TRIED = 100;
 
     private ClusterCommand() {}
 
@@ -52,12 +55,14 @@ public final class ClusterCommand {
                 .value("-n,--nodes", "count", "how many nodes, 3 by default")
                 .value("--port", "port", "the first port to try, 9092 by default"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         long count = given.number("--nodes", 3);
         if (count < 1 || count > NODES_MAX) throw given.grammar().misused("--nodes is 1 to " + NODES_MAX);
         long beganMs = System.currentTimeMillis();
         LocalCluster cluster = cluster(given);
-        if (cluster.nodes().isEmpty()) cluster.make((int) count, given.integer("--port", 9092));
+        int port = given.integer("--port", 9092);
+        if (port < 1 || port > PORT_MAX) throw given.grammar().misused("--port is 1 to " + PORT_MAX);
+        boolean wasMade = !cluster.nodes().isEmpty();
+        if (!wasMade) cluster.make((int) count, port);
         List<LocalNode> nodes = cluster.nodes();
         if (given.has("--nodes") && nodes.size() != count) {
             throw Failure.of(Exit.FAILED, "M-2020 CLUSTER_EXISTS", "the cluster in " + cluster.folder() + " has "
@@ -65,9 +70,20 @@ public final class ClusterCommand {
                     .hint("start it as it is", "moldau cluster up")
                     .hint("delete it", "moldau cluster down --delete");
         }
+        if (wasMade && given.has("--port")) expectPort(nodes.getFirst(), port);
         cluster.start(nodes.stream().filter(each -> each.process() == null).toList());
         screen(terminal, cluster, nodes, System.currentTimeMillis() - beganMs);
         return Exit.OK;
+    }
+
+    /// A cluster keeps its ports. They may lie a little above the one it was made with, which was only the first to try.
+    private static void expectPort(LocalNode first, int port) {
+        int its = Integer.parseInt(first.address().substring(first.address().lastIndexOf(':') + 1));
+        if (its >= port && its < port + PORTS_TRIED) return;
+        throw Failure.of(Exit.FAILED, "M-2020 CLUSTER_EXISTS", "the cluster here was made at " + first.address()
+                + ", not at port " + port)
+                .hint("start it as it is", "leave --port off")
+                .hint("another beside it", "add --dir FOLDER");
     }
 
     private static void screen(Terminal terminal, LocalCluster cluster, List<LocalNode> nodes, long tookMs) {
@@ -110,7 +126,7 @@ public final class ClusterCommand {
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
         ProcessHandle process = running(node);
-        process.destroyForcibly();
+        Launcher.kill(process);
         while (process.isAlive()) LocalCluster.pause();
         terminal.out().println("killed node " + node.id() + ", as kill -9 does; moldau cluster start " + node.id()
                 + " brings it back");
@@ -149,7 +165,6 @@ public final class ClusterCommand {
                 .flag("--delete", "delete the folder, with all records")
                 .flag("-y,--yes", "do not ask"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         LocalCluster cluster = cluster(given);
         List<LocalNode> nodes = cluster.nodes();
         if (nodes.isEmpty()) cluster.node(1);

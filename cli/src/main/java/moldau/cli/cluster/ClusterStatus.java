@@ -31,9 +31,8 @@ final class ClusterStatus {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, ClusterCommand.grammar("moldau cluster status [--watch] [-o json]")
                 .flag("-w,--watch", "again every second")
-                .value("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         LocalCluster cluster = ClusterCommand.cluster(given);
         if (cluster.nodes().isEmpty()) cluster.node(1);
         boolean isJson = given.get("--output", "").equals("json");

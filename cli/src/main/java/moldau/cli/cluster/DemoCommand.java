@@ -12,6 +12,7 @@ import moldau.cli.local.LocalCluster;
 import moldau.cli.local.LocalNode;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -35,11 +36,13 @@ public final class DemoCommand {
         if (!which.equals("analytics")) {
             throw Failure.unknownVerb("moldau demo", which, List.of("analytics"));
         }
-        Arguments given = Session.read(terminal, Session.grammar("moldau demo analytics [--rate 200]")
+        Arguments given = Session.read(terminal, new Grammar("moldau demo analytics [--rate 200]")
+                .value("-b,--brokers,--bootstrap-server", "host:port,...",
+                        "where the cluster is; else MOLDAU_BROKERS says it, or the node that runs here")
+                .flag("-h,--help", "this")
                 .value("--rate", "views", "page views a second; 0 for none but those of your own pages"),
                 words.subList(1, words.size()));
         if (given == null) return Exit.OK;
-        given.word("");
         long rate = given.number("--rate", 200);
         if (rate < 0 || rate > RATE_MAX) throw given.grammar().misused("--rate is 0 to " + RATE_MAX);
         LogProvider.install();
@@ -48,7 +51,8 @@ public final class DemoCommand {
         var ours = new LocalCluster(Path.of(LocalCluster.FOLDER));
         var own = new LocalCluster(Path.of(FOLDER));
         boolean isOwn = false;
-        String brokers = Session.withPorts(given.get("--brokers", ""));
+        String brokers = Session.withPorts(
+                given.get("--brokers", terminal.environment().getOrDefault("MOLDAU_BROKERS", "")));
         if (brokers.isEmpty()) {
             brokers = NodeFolders.addressHere();
             isOwn = !answers(brokers);

@@ -38,7 +38,7 @@ public final class Group {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau group describe NAME [-o json]")
-                .value("-o,--output", "json", "a line of JSON for each partition"), words);
+                .choice("-o,--output", "json", "a line of JSON for each partition"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
@@ -92,6 +92,7 @@ public final class Group {
         String name = given.onlyWord("the name of a group");
         if (!given.has("--to")) throw given.grammar().misused("needs --to");
         Span span = Span.parse(given.get("--to", ""), System.currentTimeMillis(), given.grammar());
+        if (span.to() != null) throw given.grammar().misused("--to is one offset or time");
         return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name, span));
     }
 

@@ -12,16 +12,18 @@ import moldau.wire.message.ListGroupsResponse;
 
 /// `moldau groups`: all groups and what they are doing.
 public final class GroupList {
+    private static final String STATES =
+            "empty|stable|dead|PreparingRebalance|CompletingRebalance|assigning|reconciling|NotReady";
+
     private GroupList() {}
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau groups [--type consumer] [--state empty] [-o json|name]")
-                .value("--type", "type", "only these: classic, consumer, share, streams; may be repeated")
-                .value("--state", "state", "only these: empty, stable, ...; may be repeated")
-                .value("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .choice("--type", "classic|consumer|share|streams", "only these; may be repeated")
+                .choice("--state", STATES, "only these; may be repeated")
+                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> {
             List<ListGroupsResponse.Group> groups = cluster.admin().groups()
                     .list(given.all("--state"), given.all("--type"));

@@ -90,7 +90,7 @@ final class KafkaAcls {
         if (given == null) return Exit.OK;
         check(given);
         var tool = new KafkaAcls(terminal, given);
-        try (ClusterClients cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(terminal, given)) {
             if (given.has("--add")) tool.add(cluster);
             else if (given.has("--remove")) tool.remove(cluster);
             else tool.list(cluster);

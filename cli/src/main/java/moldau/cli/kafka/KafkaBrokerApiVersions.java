@@ -22,7 +22,7 @@ final class KafkaBrokerApiVersions {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.read(terminal, Tool.grammar("kafka-broker-api-versions.sh"), words);
         if (given == null) return Exit.OK;
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             for (MetadataResponse.Broker each : cluster.admin().links().metadata(List.of(), false).brokers()) {
                 print(terminal.out(), cluster, new Endpoint(each.host(), each.port()),
                         "(id: " + each.nodeId() + " rack: " + each.rack() + " isFenced: false)");

@@ -36,7 +36,8 @@ final class KafkaCluster {
         }
         Arguments given = read(terminal, verb, words.subList(1, words.size()));
         if (given == null) return Exit.OK;
-        try (ClusterClients cluster = Tool.openEither(given, given.has("--config") ? "--config" : "--command-config")) {
+        try (ClusterClients cluster = Tool.openEither(terminal, given,
+                given.has("--config") ? "--config" : "--command-config")) {
             switch (verb) {
                 case "cluster-id" -> terminal.out().println(
                         "Cluster ID: " + cluster.admin().describeCluster().clusterId());

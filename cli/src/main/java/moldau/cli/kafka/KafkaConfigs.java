@@ -65,7 +65,7 @@ final class KafkaConfigs {
         Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         String type = check(given);
-        try (ClusterClients cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(terminal, given)) {
             if (type.equals("users")) {
                 users(terminal.out(), given, cluster.admin());
                 return Exit.OK;

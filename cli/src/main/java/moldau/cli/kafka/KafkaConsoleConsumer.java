@@ -78,6 +78,7 @@ final class KafkaConsoleConsumer {
         int exit = Exit.OK;
         try (Stopping stopping = Stopping.onSignal();
                 var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
+            cluster.patient(terminal.err(), given.number("--timeout-ms", -1));
             it.read(given, settings, cluster, stopping);
         } catch (Refused | Unreachable e) {
             terminal.out().flush();

@@ -59,8 +59,10 @@ final class KafkaConsoleProducer {
         ClientSettings.warn(terminal.err(), reader, LineReader.PROPERTIES);
         String topic = given.get("--topic", "");
         try (var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
+            Map<String, String> chosen = producerSettings(given, settings);
+            cluster.patient(terminal.err(), Tool.blockMs(chosen.containsKey("max.block.ms") ? chosen : settings));
             cluster.awaitTopic(topic);
-            try (Producer producer = cluster.producer(producerSettings(given, settings));
+            try (Producer producer = cluster.producer(chosen);
                     Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
                 return send(terminal, given.has("--sync"), producer, new LineReader(topic, reader));
             }

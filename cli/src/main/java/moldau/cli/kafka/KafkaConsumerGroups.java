@@ -57,7 +57,8 @@ final class KafkaConsumerGroups {
         if (!given.has("--validate-regex")) Tool.needs(given, "--bootstrap-server");
         check(terminal, given);
         if (given.has("--validate-regex")) return validate(terminal.out(), given.get("--validate-regex", ""));
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
+            cluster.patient(terminal.err(), given.number("--timeout", -1));
             act(terminal, given, cluster);
         } catch (Refused | Unreachable | IllegalArgumentException e) {
             // The exit code stays 0, as Kafka's tool has it.

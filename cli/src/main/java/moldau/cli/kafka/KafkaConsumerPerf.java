@@ -52,7 +52,7 @@ final class KafkaConsumerPerf {
         Pattern topics = given.has("--include") ? Pattern.compile(given.get("--include", "")) : null;
         var readings = new Readings(terminal.out(), given);
         try (Stopping stopping = Stopping.onSignal();
-                var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings(given));
+                var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings(terminal, given));
                 Consumer consumer = cluster.consumer(Map.of())) {
             RebalanceListener listener = readings.listener();
             if (topics == null) consumer.subscribe(List.of(given.get("--topic", "")), listener);
@@ -85,15 +85,22 @@ final class KafkaConsumerPerf {
                 + Tool.label(other));
     }
 
-    private static Map<String, String> settings(Arguments given) {
+    private static Map<String, String> settings(Terminal terminal, Arguments given) {
         var settings = new TreeMap<>(Tool.settings(given,
                 given.has("--consumer.config") ? "--consumer.config" : "--command-config", "--command-property"));
         int chance = ThreadLocalRandom.current().nextInt(GROUPS);
-        settings.put("group.id", given.get("--group", "perf-consumer-" + chance));
-        settings.put("receive.buffer.bytes", Long.toString(given.number("--socket-buffer-size", 2 << 20)));
-        settings.put("max.partition.fetch.bytes", Long.toString(given.number("--fetch-size", 1 << 20)));
-        settings.put("auto.offset.reset", given.has("--from-latest") ? "latest" : "earliest");
-        settings.put("check.crcs", "false");
+        var own = new TreeMap<String, String>();
+        own.put("group.id", given.get("--group", "perf-consumer-" + chance));
+        own.put("receive.buffer.bytes", Long.toString(given.number("--socket-buffer-size", 2 << 20)));
+        own.put("max.partition.fetch.bytes", Long.toString(given.number("--fetch-size", 1 << 20)));
+        own.put("auto.offset.reset", given.has("--from-latest") ? "latest" : "earliest");
+        own.put("check.crcs", "false");
+        // As with Kafka's tool these win: the file of an application must not make a test a member of its group.
+        own.forEach((key, value) -> {
+            String said = settings.put(key, value);
+            if (said == null || said.equals(value)) return;
+            terminal.err().println("WARN " + key + "=" + said + " is passed over: this tool uses " + value);
+        });
         settings.putIfAbsent("client.id", "perf-consumer-client");
         return settings;
     }

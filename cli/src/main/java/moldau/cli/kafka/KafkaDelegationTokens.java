@@ -65,7 +65,7 @@ final class KafkaDelegationTokens {
         if (given.has("--create")) Tool.needs(given, "--max-life-time-period");
         if (given.has("--renew")) Tool.needs(given, "--hmac", "--renew-time-period");
         if (given.has("--expire")) Tool.needs(given, "--hmac", "--expiry-time-period");
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             new KafkaDelegationTokens(given, terminal.out(), cluster.admin().links()).run();
             return Exit.OK;
         } catch (Refused | Unreachable e) {

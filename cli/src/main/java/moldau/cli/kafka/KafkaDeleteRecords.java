@@ -38,7 +38,7 @@ final class KafkaDeleteRecords {
             throw given.grammar().misused("Missing required argument \"[offset-json-file]\"");
         }
         Map<TopicPartition, Long> before = file(given.get("--offset-json-file", ""));
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             terminal.out().println("Executing records delete operation");
             var done = cluster.admin().deleteRecords(before);
             terminal.out().println("Records delete operation completed:");

@@ -49,7 +49,7 @@ final class KafkaFeatures {
         if (!where.has("--bootstrap-server") && !where.has("--bootstrap-controller")) {
             throw where.grammar().misused("You must specify either --bootstrap-controller or --bootstrap-server.");
         }
-        try (ClusterClients cluster = Tool.openEither(where)) {
+        try (ClusterClients cluster = Tool.openEither(terminal, where)) {
             return switch (verb) {
                 case "describe" -> describe(terminal.out(), cluster);
                 case "upgrade" -> update(terminal.out(), given, verb, cluster, UPGRADE);

@@ -38,7 +38,7 @@ final class KafkaGetOffsets {
         }
         long time = time(given);
         Predicate<TopicPartition> wanted = wanted(given);
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             Map<TopicPartition, Long> asked = new TreeMap<>();
             for (MetadataResponse.Topic topic : cluster.admin().topics()) {
                 if (given.has("--exclude-internal-topics") && topic.isInternal()) continue;

@@ -41,7 +41,7 @@ final class KafkaGroups {
         Tool.conflicts(given, "--consumer", "--group-type", "--protocol", "--share", "--streams");
         Tool.conflicts(given, "--share", "--consumer", "--group-type", "--protocol", "--streams");
         Tool.conflicts(given, "--streams", "--consumer", "--group-type", "--protocol", "--share");
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             print(terminal.out(), cluster.admin().groups().list(List.of(), List.of()).stream()
                     .filter(each -> isWanted(given, type, each)).toList());
             return Exit.OK;

@@ -39,7 +39,7 @@ final class KafkaLeaderElection {
                     + "' of option election-type");
         };
         List<TopicPartition> wanted = partitions(given);
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             return elect(terminal, cluster, wanted, unclean);
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", Tool.words(e));

@@ -32,7 +32,7 @@ final class KafkaLogDirs {
         Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;
         Tool.needs(given, "--bootstrap-server", "--describe");
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             return describe(terminal, cluster, given);
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", Tool.words(e));

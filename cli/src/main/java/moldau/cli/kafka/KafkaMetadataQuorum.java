@@ -36,7 +36,7 @@ final class KafkaMetadataQuorum {
         Arguments given = read(terminal, verb, parts.after());
         if (given == null) return Exit.OK;
         Argparse.needsOne(where, "--bootstrap-server", "--bootstrap-controller");
-        try (ClusterClients cluster = Tool.openEither(where)) {
+        try (ClusterClients cluster = Tool.openEither(terminal, where)) {
             switch (verb) {
                 case "describe" -> describe(terminal.out(), given, cluster);
                 case "add-controller" -> add(terminal.out(), where.get("--command-config", null), given, cluster);

@@ -78,7 +78,7 @@ final class KafkaProducerPerf {
         Map<String, String> settings = settings(given);
         String at = given.get("--bootstrap-server", settings.getOrDefault("bootstrap.servers", ""));
         try (var cluster = new ClusterClients(at, settings)) {
-            cluster.awaitTopic(given.get("--topic", ""));
+            cluster.patient(terminal.err(), Tool.blockMs(settings)).awaitTopic(given.get("--topic", ""));
             try (Producer producer = cluster.producer(Map.of())) {
                 new KafkaProducerPerf(terminal.out(), given).send(producer, settings.containsKey(TRANSACTIONAL_ID));
             }

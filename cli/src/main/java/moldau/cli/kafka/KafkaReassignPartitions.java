@@ -41,7 +41,7 @@ final class KafkaReassignPartitions {
         Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;
         String action = check(given);
-        try (ClusterClients cluster = Tool.openEither(given)) {
+        try (ClusterClients cluster = Tool.openEither(terminal, given)) {
             var tool = new Reassignment(terminal.out(), cluster, given);
             switch (action) {
                 case "--generate" -> tool.generate();

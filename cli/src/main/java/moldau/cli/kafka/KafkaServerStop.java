@@ -18,9 +18,14 @@ final class KafkaServerStop {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = new Grammar("kafka-server-stop.sh [--process-role=ROLE | --node-id=N]")
-                .value("--process-role", "broker|controller", "nodes with this role")
+                .choice("--process-role", "broker|controller", "nodes with this role")
                 .value("--node-id", "N", "the node of this number")
+                .flag("-h,--help", "this")
                 .read(words);
+        if (given.has("--help")) {
+            terminal.out().print(given.grammar().help());
+            return Exit.OK;
+        }
         var found = new ArrayList<ProcessHandle>();
         ProcessHandle.allProcesses().forEach(process -> {
             String[] arguments = process.info().arguments().orElse(new String[0]);
@@ -30,7 +35,16 @@ final class KafkaServerStop {
             terminal.out().println("No kafka server to stop");
             return Exit.FAILED;
         }
-        for (ProcessHandle each : found) each.destroy();
+        // Who may not stop one of them has stopped the others all the same, as with Kafka's script.
+        var refused = new ArrayList<Failure>();
+        for (ProcessHandle each : found) {
+            try {
+                Launcher.stop(each);
+            } catch (Failure denied) {
+                refused.add(denied);
+            }
+        }
+        if (!refused.isEmpty()) throw refused.getFirst();
         return Exit.OK;
     }
 

@@ -58,7 +58,7 @@ final class KafkaTopics {
         Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(given);
-        try (ClusterClients cluster = Tool.open(given)) {
+        try (ClusterClients cluster = Tool.open(terminal, given)) {
             act(terminal.out(), given, cluster);
             return Exit.OK;
         } catch (Refused | Unreachable | Failure | IllegalArgumentException e) {

@@ -34,7 +34,7 @@ final class KafkaTransactions {
         if (!VERBS.contains(verb)) throw Argparse.notAmong(where.grammar(), verb, VERBS);
         Arguments given = read(terminal, verb, parts.after());
         if (given == null) return Exit.OK;
-        try (ClusterClients cluster = Tool.open(where)) {
+        try (ClusterClients cluster = Tool.open(terminal, where)) {
             TransactionStates states = cluster.admin().transactions();
             switch (verb) {
                 case "list" -> list(terminal, given, states);

@@ -6,6 +6,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.server.Version;
 
 /// Finds the class that does what one of Kafka's scripts does. Failures are told as Kafka tells
@@ -23,11 +25,18 @@ public final class Scripts {
         try {
             return script(terminal, name, words);
         } catch (Failure failure) {
-            terminal.out().flush();
-            if (!failure.getMessage().isEmpty()) terminal.err().println(failure.getMessage());
-            for (String each : failure.hints()) terminal.err().println("  " + each);
-            return Exit.FAILED;
+            return failed(terminal, failure.getMessage(), failure.hints());
+        } catch (Refused | Unreachable | IllegalArgumentException e) {
+            // What a client says of its settings or its cluster, where the tool has no words of its own for it.
+            return failed(terminal, String.valueOf(Tool.words(e)), List.of());
         }
+    }
+
+    private static int failed(Terminal terminal, String message, List<String> hints) {
+        terminal.out().flush();
+        if (!message.isEmpty()) terminal.err().println(message);
+        for (String each : hints) terminal.err().println("  " + each);
+        return Exit.FAILED;
     }
 
     private static int script(Terminal terminal, String name, List<String> words) {

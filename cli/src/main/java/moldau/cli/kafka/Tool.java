@@ -92,22 +92,33 @@ final class Tool {
         return settings;
     }
 
-    static ClusterClients open(Arguments given) {
-        return new ClusterClients(given.get("--bootstrap-server", ""), settings(given, "--command-config"));
+    /// The cluster, which is waited for if it is not there yet.
+    static ClusterClients open(Terminal terminal, Arguments given) {
+        return new ClusterClients(given.get("--bootstrap-server", ""), settings(given, "--command-config"))
+                .patient(terminal.err(), -1);
     }
 
     /// As above, of tools that may ask the controllers instead (KIP-919).
-    static ClusterClients openEither(Arguments given) {
-        return openEither(given, "--command-config");
+    static ClusterClients openEither(Terminal terminal, Arguments given) {
+        return openEither(terminal, given, "--command-config");
     }
 
     /// As above.
     ///
     /// @param file the option that names the file of the connection's settings
-    static ClusterClients openEither(Arguments given, String file) {
+    static ClusterClients openEither(Terminal terminal, Arguments given, String file) {
         Map<String, String> settings = settings(given, file);
-        return given.has("--bootstrap-server") ? new ClusterClients(given.get("--bootstrap-server", ""), settings)
+        ClusterClients cluster = given.has("--bootstrap-server")
+                ? new ClusterClients(given.get("--bootstrap-server", ""), settings)
                 : ClusterClients.ofControllers(given.get("--bootstrap-controller", ""), settings);
+        return cluster.patient(terminal.err(), -1);
+    }
+
+    /// How long a producer with these settings waits for its topic; below 0 if they do not say, or say nonsense, which
+    /// the producer will tell.
+    static long blockMs(Map<String, String> settings) {
+        String text = settings.getOrDefault("max.block.ms", "").strip();
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     }
 
     private static Map<String, String> settings(Arguments given, String file) {

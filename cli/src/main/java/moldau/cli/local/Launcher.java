@@ -3,8 +3,10 @@ package moldau.cli.local;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 
-/// `moldau` as a process: how another one is started, and how a node is known among those of this machine.
+/// `moldau` as a process: how another one is started and ended, and how a node is known among those of this machine.
 public final class Launcher {
     private static final String PACKAGE = "moldau.cli";
     /// As `bin/launch.sh` names it to Java.
@@ -19,6 +21,27 @@ public final class Launcher {
         return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms32m", "-Xmx256m",
                 "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 "-cp", System.getProperty("java.class.path"), ENTRY_POINT);
+    }
+
+    /// Asks a process to end in good order, and does not wait.
+    ///
+    /// @throws Failure if this user may not
+    public static void stop(ProcessHandle process) {
+        if (!process.destroy() && process.isAlive()) throw notOurs(process);
+    }
+
+    /// Ends a process as `kill -9` does, and does not wait.
+    ///
+    /// @throws Failure if this user may not
+    public static void kill(ProcessHandle process) {
+        if (!process.destroyForcibly() && process.isAlive()) throw notOurs(process);
+    }
+
+    private static Failure notOurs(ProcessHandle process) {
+        String owner = process.info().user().orElse("");
+        return Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "the node, process " + process.pid() + ", is "
+                + (owner.isEmpty() ? "another user's" : "of user " + owner) + ": you have no permission to stop it")
+                .hint("as that user", "the same command after sudo" + (owner.isEmpty() ? "" : " -u " + owner));
     }
 
     /// Whether these are the arguments of `java … Main [kafka-server-start | server start | -c …] …`.

@@ -127,13 +127,13 @@ public final class LocalCluster {
             ProcessHandle process = each.process();
             if (process != null) processes.put(each.id(), process);
         }
-        processes.values().forEach(ProcessHandle::destroy);
+        processes.values().forEach(Launcher::stop);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX);
         while (processes.values().stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < deadlineNs) pause();
         var forced = new ArrayList<Integer>();
         processes.forEach((id, process) -> {
             if (!process.isAlive()) return;
-            process.destroyForcibly();
+            Launcher.kill(process);
             forced.add(id);
         });
         return forced;

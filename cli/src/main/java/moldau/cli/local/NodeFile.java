@@ -1,6 +1,7 @@
 package moldau.cli.local;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,6 +51,16 @@ public record NodeFile(long pid, long startedMs, String birth, String version, S
                     found.getOrDefault("version", ""), found.getOrDefault("listeners", ""));
         } catch (IOException | NumberFormatException | Malformed none) {
             return null;
+        }
+    }
+
+    /// Whether this user is kept from knowing if there is one.
+    public static boolean isHidden(String dir) {
+        try {
+            Files.newInputStream(Path.of(dir, NAME)).close();
+            return false;
+        } catch (IOException e) {
+            return e instanceof AccessDeniedException;
         }
     }
 

@@ -93,6 +93,11 @@ public final class Arguments {
         }
     }
 
+    /// @throws Failure with [Exit#USAGE] if `option` was given without one that it has no effect without
+    public void require(String option, String other) {
+        if (has(option) && !has(other)) throw grammar.misused(option + " has no effect without " + other);
+    }
+
     /// The words that belong to no option.
     public List<String> words() {
         return rest;

@@ -10,11 +10,15 @@ import moldau.cli.terminal.Spelling;
 /// The options of one command, and the reading of a command line by them: `--name value`,
 /// `--name=value`, `-n 10`, `-n10`, and `--` before words that begin with a dash.
 ///
+/// A command of ours takes only what its help shows: so many words as the usage has, and of a [#choice] only the values
+/// that are listed. Kafka's tools are as lenient as Kafka's are.
+///
 /// Kept this small because it runs before everything else: see docs/decisions/0005.
 public final class Grammar {
     /// @param argument what the value is called in the usage; empty for a flag
     /// @param isOptional the value may be left off
-    record Option(List<String> names, String argument, boolean isOptional, String purpose) {}
+    /// @param choices the values that it may have; empty for any
+    record Option(List<String> names, String argument, boolean isOptional, List<String> choices, String purpose) {}
 
     /// Who words the complaints: ours, or one of the two readers of options that Kafka's tools have.
     public enum Voice {
@@ -46,21 +50,28 @@ public final class Grammar {
     ///
     /// @param names by commas, such as `-f,--force`; the last is the one it is asked by
     public Grammar flag(String names, String purpose) {
-        return add(names, "", false, purpose);
+        return add(names, "", false, List.of(), purpose);
     }
 
     /// An option with a value; may be given more than once.
     public Grammar value(String names, String argument, String purpose) {
-        return add(names, argument, false, purpose);
+        return add(names, argument, false, List.of(), purpose);
+    }
+
+    /// An option with one of some values, whatever the case of their letters.
+    ///
+    /// @param choices such as `json|name`
+    public Grammar choice(String names, String choices, String purpose) {
+        return add(names, choices, false, List.of(choices.split("\\|")), purpose);
     }
 
     /// An option whose value may be left off; it is then empty.
     public Grammar optional(String names, String argument, String purpose) {
-        return add(names, argument, true, purpose);
+        return add(names, argument, true, List.of(), purpose);
     }
 
-    private Grammar add(String names, String argument, boolean isOptional, String purpose) {
-        var option = new Option(List.of(names.split(",")), argument, isOptional, purpose);
+    private Grammar add(String names, String argument, boolean isOptional, List<String> choices, String purpose) {
+        var option = new Option(List.of(names.split(",")), argument, isOptional, choices, purpose);
         for (String name : option.names()) {
             Option before = byName.put(name, option);
             assert before == null : name;
@@ -70,7 +81,7 @@ public final class Grammar {
 
     /// Reads a command line.
     ///
-    /// @throws Failure with [Exit#USAGE] if an option is unknown or lacks its value
+    /// @throws Failure with [Exit#USAGE] if an option is unknown or has no value that fits, or a word is too many
     public Arguments read(List<String> words) {
         Map<String, List<String>> options = new LinkedHashMap<>();
         List<String> rest = new ArrayList<>();
@@ -85,6 +96,10 @@ public final class Grammar {
                 continue;
             }
             i = option(words, i, options);
+        }
+        if (voice == Voice.OURS && !rest.isEmpty() && !options.containsKey("--help")) {
+            int most = UsageLine.wordsMax(usage, name -> has(name) && !byName.get(name).argument().isEmpty());
+            if (rest.size() > most) throw misused("did not expect '" + rest.get(most) + "'");
         }
         return new Arguments(this, options, rest);
     }
@@ -122,8 +137,20 @@ public final class Grammar {
                 });
             }
         }
-        options.computeIfAbsent(option.names().getLast(), _ -> new ArrayList<>()).add(value);
+        options.computeIfAbsent(option.names().getLast(), _ -> new ArrayList<>()).add(chosen(option, name, value));
         return last;
+    }
+
+    /// The value as the option's choices spell it.
+    private String chosen(Option option, String name, String value) {
+        List<String> choices = option.choices();
+        if (choices.isEmpty()) return value;
+        for (String each : choices) if (each.equalsIgnoreCase(value)) return each;
+        Failure failure = Failure.usage(name + (choices.size() == 1 ? " can only be " : " is one of ")
+                + String.join(", ", choices) + ", not '" + value + "'");
+        String nearest = Spelling.to(value, choices);
+        if (!nearest.isEmpty()) failure.hint("did you mean", name + " " + nearest);
+        throw failure.hint("usage", usage);
     }
 
     private Failure unknown(String word) {

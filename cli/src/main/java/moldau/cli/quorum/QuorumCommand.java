@@ -31,7 +31,6 @@ public final class QuorumCommand {
     private static int status(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau quorum status"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> {
             Quorum.Status quorum = cluster.admin().quorum().describe();
             var partition = quorum.partition();

@@ -20,7 +20,7 @@ final class NodeOptions {
 
     static Grammar grammar(String usage) {
         return new Grammar(usage)
-                .value("-c,--config", "server.properties", "the node's settings")
+                .value("-c,--config", "FILE", "the node's settings, a server.properties; -c may be left off")
                 .value("--set,--override", "key=value", "a setting that beats the file")
                 .value("--port", "port", "of a node without a file; its controller has the next one")
                 .flag("-h,--help", "this");
@@ -34,16 +34,22 @@ final class NodeOptions {
 
     /// The file that is named; null without one.
     static String file(Arguments given) {
-        return given.has("-c") ? given.get("-c", "") : given.word(null);
+        if (!given.has("-c")) return given.word(null);
+        if (given.words().isEmpty()) return given.get("-c", "");
+        throw given.grammar().misused("did not expect '" + given.words().getFirst() + "': -c names the file");
     }
 
     /// @throws Failure if the file cannot be read or a setting is wrong
     static NodeSettings read(Arguments given, Map<String, String> environment) {
-        if (given.has("--port") && !isDevelopment(given, environment)) {
-            throw given.grammar().misused("--port is for a node without settings of its own;"
-                    + " with them its listeners count: --set listeners=...");
-        }
+        if (!isDevelopment(given, environment)) refusePort(given);
         return read(given, file(given), environment);
+    }
+
+    /// For a node that has settings of its own.
+    static void refusePort(Arguments given) {
+        if (!given.has("--port")) return;
+        throw given.grammar().misused("--port is for a node without settings of its own;"
+                + " with them its listeners count: --set listeners=...");
     }
 
     /// @param file null for the development node, unless variables say otherwise

@@ -77,7 +77,6 @@ public final class ServerInvite {
             terminal.out().print(given.grammar().help());
             return Exit.OK;
         }
-        given.word("");
         int nodes = given.integer("--nodes", 1, 1);
         int minutes = given.integer("--minutes", MINUTES, 1);
         if (nodes > NODES_MAX) throw given.grammar().misused("--nodes is at most " + NODES_MAX);

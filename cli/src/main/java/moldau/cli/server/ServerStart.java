@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// node in this process, until TERM. Without a file it says what to type next.
 public final class ServerStart {
     private static final String USAGE = "moldau server start"
-            + " [-c server.properties | --secure | --listen host | --join host:port] [--set key=value]";
+            + " [FILE] [-c FILE | --secure | --listen host | --join host:port] [--set key=value]";
 
     private ServerStart() {}
 
@@ -46,6 +46,7 @@ public final class ServerStart {
             terminal.out().print(given.grammar().help());
             return Exit.OK;
         }
+        check(given);
         Map<String, String> environment = terminal.environment();
         Securing securing = Securing.isMeant(given) ? new Securing(terminal, given) : null;
         boolean isMade = securing != null || Joining.isMeant(given);
@@ -59,6 +60,17 @@ public final class ServerStart {
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment);
         RuntimeException why = server.node().broken().join();
         throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node cannot go on: " + why.getMessage());
+    }
+
+    /// What would have to be passed over is not taken.
+    private static void check(Arguments given) {
+        given.require("--token-file", "--secure");
+        given.require("--token-file", "--join");
+        if (NodeOptions.file(given) == null) return;
+        for (String each : List.of("--secure", "--listen", "--join")) {
+            if (given.has(each)) throw given.grammar().misused(each + " makes the node's settings: it takes no file");
+        }
+        NodeOptions.refusePort(given);
     }
 
     private static void log(Map<String, String> environment, boolean isQuiet, NodeSettings settings) {

@@ -15,14 +15,14 @@ import moldau.cli.terminal.Terminal;
 
 /// `moldau server status`: whether a node runs on the data here, where it listens and since when.
 public final class ServerStatus {
-    private static final String USAGE = "moldau server status [-c server.properties] [-o json]";
+    private static final String USAGE = "moldau server status [FILE] [-c FILE] [-o json]";
     private static final int CONNECT_MS = 2_000;
 
     private ServerStatus() {}
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = NodeOptions.grammar(USAGE)
-                .value("-o,--output", "json", "a line of JSON")
+                .choice("-o,--output", "json", "a line of JSON")
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());

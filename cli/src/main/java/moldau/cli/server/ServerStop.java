@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import moldau.broker.config.NodeSettings;
+import moldau.cli.local.Launcher;
 import moldau.cli.local.NodeFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Exit;
@@ -13,7 +14,7 @@ import moldau.cli.terminal.Terminal;
 
 /// `moldau server stop`: asks the node to end in good order, and waits until it did.
 public final class ServerStop {
-    private static final String USAGE = "moldau server stop [-c server.properties] [--timeout seconds]";
+    private static final String USAGE = "moldau server stop [FILE] [-c FILE] [--timeout seconds]";
 
     private ServerStop() {}
 
@@ -25,13 +26,13 @@ public final class ServerStop {
             terminal.out().print(given.grammar().help());
             return Exit.OK;
         }
+        int seconds = given.integer("--timeout", 120, 0);
         NodeSettings settings = NodeOptions.read(given, terminal.environment());
         NodeFile file = running(given, settings);
         ProcessHandle process = file.process();
         if (process == null) throw notRunning(settings);
         long beganMs = System.currentTimeMillis();
-        process.destroy();
-        long seconds = given.number("--timeout", 120);
+        Launcher.stop(process);
         try {
             process.onExit().get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
@@ -51,6 +52,11 @@ public final class ServerStop {
     /// @throws Failure if none runs on the data, or it is not the one at the port that was given
     static NodeFile running(Arguments given, NodeSettings settings) {
         NodeFile file = NodeFile.read(settings.metadataLogDir());
+        if (file == null && NodeFile.isHidden(settings.metadataLogDir())) {
+            throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to see whether a node runs"
+                    + " on the data in " + settings.metadataLogDir()).hint("as their owner",
+                            "the same command after sudo");
+        }
         if (file == null || file.process() == null) throw notRunning(settings);
         if (!given.has("--port") || file.listensAt(given.number("--port", 0))) return file;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "the node that runs on the data in "

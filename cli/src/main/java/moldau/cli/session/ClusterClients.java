@@ -1,5 +1,6 @@
 package moldau.cli.session;
 
+import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ public final class ClusterClients implements AutoCloseable {
 
     private final Map<String, String> settings;
     private Admin admin;
+    /// Null if a cluster that is not there is not waited for.
+    private ClusterStart start;
 
     /// @param brokers `host:port`, by commas
     /// @param settings of the connection, as Kafka's clients name them
@@ -49,6 +52,15 @@ public final class ClusterClients implements AutoCloseable {
         return new ClusterClients(CONTROLLERS, controllers, settings);
     }
 
+    /// Has the first question wait for a cluster that is still starting, as Kafka's tools do.
+    ///
+    /// @param err is told after a second what is waited for
+    /// @param msMax how long; below 0 as long as a question may take, `default.api.timeout.ms`
+    public ClusterClients patient(PrintStream err, long msMax) {
+        start = new ClusterStart(err, msMax);
+        return this;
+    }
+
     /// Where it was to be found, as given.
     public String address() {
         return settings.getOrDefault(BROKERS, settings.get(CONTROLLERS));
@@ -61,7 +73,10 @@ public final class ClusterClients implements AutoCloseable {
 
     /// Closed with the cluster.
     public Admin admin() {
-        if (admin == null) admin = Admin.open(settings);
+        if (admin == null) {
+            admin = Admin.open(settings);
+            if (start != null) start.await(admin.links());
+        }
         return admin;
     }
 
@@ -122,19 +137,25 @@ public final class ClusterClients implements AutoCloseable {
         return !found.isEmpty() && "true".equals(found.getFirst().value());
     }
 
-    /// @param more settings that beat those of the connection
-    public Producer producer(Map<String, String> more) {
-        return Producer.open(with(more));
+    /// @param chosen settings that options stand for: they beat those of the connection
+    public Producer producer(Map<String, String> chosen) {
+        return Producer.open(with(chosen));
     }
 
-    /// @param more settings that beat those of the connection
-    public Consumer consumer(Map<String, String> more) {
-        return Consumer.open(with(more));
+    /// @param chosen settings that options stand for: they beat those of the connection
+    public Consumer consumer(Map<String, String> chosen) {
+        return Consumer.open(with(chosen));
     }
 
-    private Map<String, String> with(Map<String, String> more) {
+    /// What a command likes better than a client's default, for the clients that are opened from now on. What the
+    /// connection's settings say stays.
+    public void prefer(String key, String value) {
+        settings.putIfAbsent(key, value);
+    }
+
+    private Map<String, String> with(Map<String, String> chosen) {
         var all = new HashMap<>(settings);
-        all.putAll(more);
+        all.putAll(chosen);
         return all;
     }
 

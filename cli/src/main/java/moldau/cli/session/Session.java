@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
@@ -91,11 +92,27 @@ public final class Session {
         var settings = new LinkedHashMap<String, String>();
         if (given.has("--command-config")) settings.putAll(SettingsFile.read(given.get("--command-config", "")));
         settings.putAll(given.pairs("-X"));
+        choose(settings, given, "--brokers", "bootstrap.servers", brokers);
         ClientSettings.warn(terminal.err(), "warning", settings);
         if (brokers.isEmpty()) brokers = settings.getOrDefault("bootstrap.servers", "");
         if (brokers.isEmpty()) brokers = terminal.environment().getOrDefault("MOLDAU_BROKERS", "");
         if (brokers.isEmpty()) brokers = NodeFolders.addressHere();
         return new ClusterClients(withPorts(brokers), settings);
+    }
+
+    /// The setting that an option stands for, into `chosen` if the option was given. It beats a file, which others
+    /// share, but not what was typed beside it.
+    ///
+    /// @throws Failure if `-X` says otherwise
+    public static void choose(Map<String, String> chosen, Arguments given, String option, String key, String value) {
+        if (!given.has(option)) return;
+        String typed = given.pairs("-X").getOrDefault(key, value).strip();
+        boolean isSame = typed.equals(value) || key.equals("acks")
+                && Set.of("all", "-1").containsAll(List.of(typed, value));
+        if (!isSame) {
+            throw given.grammar().misused("-X says " + key + "=" + typed + ", and " + option + " says " + value);
+        }
+        chosen.put(key, value);
     }
 
     /// A name without a port means Kafka's.

@@ -22,7 +22,7 @@ final class StreamDescribe {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau stream describe NAME [--tasks] [-o json]")
                 .flag("-t,--tasks", "each task, who runs it and how far it is")
-                .value("-o,--output", "json", "a line of JSON for each task"), words);
+                .choice("-o,--output", "json", "a line of JSON for each task"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the id of an application");
         return Session.run(terminal, given, null, cluster -> {

@@ -15,9 +15,8 @@ final class StreamList {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau stream ls [-o json|name]")
-                .value("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> list(terminal, given.get("-o", ""), cluster));
     }
 

@@ -23,7 +23,9 @@ final class StreamTopology {
         if (given == null) return Exit.OK;
         List<String> named = given.words();
         if (named.isEmpty()) throw given.grammar().misused("needs an application or a file");
-        if (named.size() > 2) throw given.grammar().misused("did not expect '" + named.get(2) + "'");
+        if (named.size() == 2 && given.has("--mermaid")) {
+            throw given.grammar().misused("--mermaid draws one version, and a second is compared, not drawn");
+        }
         TopologyText next = named.size() < 2 ? null : TopologyText.of(Path.of(named.get(1)));
         if (isFile(named.getFirst())) {
             TopologyText one = TopologyText.of(Path.of(named.getFirst()));

@@ -28,6 +28,7 @@ import moldau.wire.batch.Header;
 public final class Consume {
     private static final Duration WAIT = Duration.ofMillis(500);
     private static final Duration JOINING_WAIT = Duration.ofMillis(20);
+    private static final String OFFSET_RESET = "auto.offset.reset";
 
     private Consume() {}
 
@@ -40,7 +41,7 @@ public final class Consume {
                         "start, end, 42, -10, +5, 100:200, :end, @-5m, @2026-11-01; or json lines")
                 .value("-n,--max", "count", "stop after so many records")
                 .flag("--exit", "stop at the end as it is now")
-                .flag("--follow", "wait for more at the end; this is the default")
+                .flag("--follow", "wait for more at the end; the default, but for a range in several partitions")
                 .value("-p,--partition", "number", "only this partition")
                 .value("-g,--group", "group", "as a member of this group, from where it stopped")
                 .value("-f,--format", "format", "such as '%t %p %o %k %v\\n'")
@@ -60,14 +61,21 @@ public final class Consume {
         return span;
     }
 
+    private static List<String> offsets(Arguments given) {
+        return given.all("--output").stream().filter(each -> !each.equals("json")).toList();
+    }
+
+    /// How often it is said where to begin.
+    private static int starts(Arguments given) {
+        return offsets(given).size() + (given.has("--from-beginning") || given.has("--latest") ? 1 : 0);
+    }
+
     /// What would have to be passed over is not taken.
     private static void check(Arguments given) {
         given.exclude("--from-beginning", "--latest");
         given.exclude("--exit", "--follow");
         given.exclude("--group", "--partition");
-        List<String> offsets = given.all("--output").stream().filter(each -> !each.equals("json")).toList();
-        boolean hasStart = given.has("--from-beginning") || given.has("--latest");
-        if (offsets.size() + (hasStart ? 1 : 0) > 1) throw given.grammar().misused("there is more than one start");
+        if (starts(given) > 1) throw given.grammar().misused("there is more than one start");
         if (given.has("--format") && given.all("--output").contains("json")) {
             throw given.grammar().misused("-f and -o json exclude each other");
         }
@@ -80,13 +88,15 @@ public final class Consume {
     }
 
     private static int consume(Terminal terminal, Arguments given, ClusterClients cluster, Wanted wanted) {
-        Span span = span(given);
+        // Who names no start and no group begins where the setting says, as a program would.
+        boolean isEarliest = starts(given) == 0 && !given.has("--group")
+                && given.pairs("-X").getOrDefault(OFFSET_RESET, "").strip().equals("earliest");
+        Span span = isEarliest ? Span.BEGINNING : span(given);
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
         Printer printer = printer(terminal.out(), given);
         var settings = new HashMap<String, String>();
-        settings.put("isolation.level", given.has("--committed") ? "read_committed" : "read_uncommitted");
-        settings.put("auto.offset.reset", "earliest");
+        Session.choose(settings, given, "--committed", "isolation.level", "read_committed");
         try (Stopping stopping = Stopping.onSignal()) {
             var reading = new Reading(terminal, printer, stopping, max);
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
@@ -105,19 +115,22 @@ public final class Consume {
             for (String each : topics) partitions.addAll(admin.partitions(each));
         }
         Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
-        Map<TopicPartition, Long> to = to(given, admin, partitions, span);
-        if (to != null) from.entrySet().removeIf(each -> each.getValue() >= to.get(each.getKey()));
-        if (from.isEmpty()) return;
-        Map<TopicPartition, Long> ends = admin.offsets(from.keySet(), Admin.LATEST);
+        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        cluster.prefer(OFFSET_RESET, "earliest");
         try (Consumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
+            Map<TopicPartition, Long> to = to(given, admin, consumer, partitions, span);
+            if (to != null) from.entrySet().removeIf(each -> each.getValue() >= to.get(each.getKey()));
+            if (from.isEmpty()) return;
             consumer.assign(from.keySet());
             // What is not written yet is waited for: a broker refuses to be read from there.
             from.forEach((each, offset) -> consumer.seek(each, Math.min(offset, ends.get(each))));
             reading.from(from);
             from.forEach((each, offset) -> {
-                if (offset > ends.get(each)) reading.say("% " + each + " ends at " + ends.get(each)
-                        + ": waiting for offset " + offset);
+                long end = ends.get(each);
+                long wanted = offset > end || to == null ? offset : to.get(each) - 1;
+                boolean waits = offset > end || to != null && wanted >= end;
+                if (waits) reading.say("% " + each + " ends at " + end + ": waiting for offset " + wanted);
             });
             if (to == null && !given.has("--partition")) {
                 for (String topic : topics) {
@@ -129,14 +142,16 @@ public final class Consume {
         }
     }
 
-    /// Where to stop in each partition; null to go on.
+    /// Where to stop in each partition; null to go on. Of several partitions some may never reach the end of a range,
+    /// so there it is not waited for unless that is asked.
     private static Map<TopicPartition, Long> to(
-            Arguments given, Admin admin, List<TopicPartition> partitions, Span span) {
+            Arguments given, Admin admin, Consumer consumer, List<TopicPartition> partitions, Span span) {
         if (span.to() == null && !given.has("--exit")) return null;
         Map<TopicPartition, Long> to = span.to() == null
                 ? new TreeMap<>() : Span.offsets(admin, partitions, span.to());
-        if (given.has("--exit")) {
-            admin.offsets(partitions, Admin.LATEST).forEach((each, end) -> to.merge(each, end, Math::min));
+        if (given.has("--exit") || partitions.size() > 1 && !given.has("--follow")) {
+            // The consumer's end: for a reader of committed records it lies before any transaction that is open.
+            consumer.endOffsets(partitions).forEach((each, end) -> to.merge(each, end, Math::min));
         }
         return to;
     }
@@ -144,8 +159,11 @@ public final class Consume {
     private static void asMember(Reading reading, Arguments given, ClusterClients cluster, Wanted wanted, Span span,
             Map<String, String> settings) {
         if (wanted.pattern() == null) wanted.words().forEach(cluster::topic);
-        settings.put("group.id", given.get("--group", ""));
-        settings.put("auto.offset.reset", span.equals(Span.BEGINNING) ? "earliest" : "latest");
+        Session.choose(settings, given, "--group", "group.id", given.get("--group", ""));
+        String reset = span.equals(Span.BEGINNING) ? "earliest" : "latest";
+        Session.choose(settings, given, "--from-beginning", OFFSET_RESET, reset);
+        Session.choose(settings, given, "--latest", OFFSET_RESET, reset);
+        if (!offsets(given).isEmpty()) Session.choose(settings, given, "--offset", OFFSET_RESET, reset);
         try (Consumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             boolean[] isMember = {false};

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
@@ -15,7 +17,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
 /// Events as lines of JSON, as `consume -o json` writes them:
@@ -32,7 +36,16 @@ final class JsonEvents {
     private static final String BASE64 = "Base64";
     private static final List<String> FIELDS = List.of("topic", "partition", "offset", "timestamp", "key", "value",
             "headers", "key" + BASE64, "value" + BASE64);
+    private static final Pattern ADVICE = Pattern.compile(
+            "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
+    private static final int DIGITS_MAX = 18;
+    private static final int SHOWN_MAX = 40;
+    private static final int DEPTH_MAX = 1_000;
+    /// A line is in memory already, and its values are copied, not worked with: their lengths need no limit here.
     private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX)
+                    .maxStringLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE).build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private JsonEvents() {}
@@ -57,23 +70,49 @@ final class JsonEvents {
                 switch (name) {
                     case "key" -> key = bytes(json, line);
                     case "value" -> value = bytes(json, line);
-                    case "keyBase64" -> keyBytes = isNull ? null : json.getBinaryValue();
-                    case "valueBase64" -> valueBytes = isNull ? null : json.getBinaryValue();
-                    case "timestamp" -> timestampMs = isNull ? Event.NOW : json.getLongValue();
-                    case "partition" -> its = isNull ? Event.ANY : json.getIntValue();
+                    case "keyBase64" -> keyBytes = isNull ? null : base64(json, number);
+                    case "valueBase64" -> valueBytes = isNull ? null : base64(json, number);
+                    case "timestamp" -> timestampMs = isNull ? Event.NOW : whole(json, number, Long.MAX_VALUE);
+                    case "partition" -> its = isNull ? Event.ANY : (int) whole(json, number, Integer.MAX_VALUE);
                     case "headers" -> headers(json, line, number, headers);
                     case "topic", "offset" -> json.skipChildren();
                     default -> throw unknown(number, name);
                 }
             }
             if (json.nextToken() != null) throw bad(number, "something follows its }");
+        } catch (StreamConstraintsException e) {
+            // Only nesting is limited.
+            throw misfit(number, "is nested more than " + DEPTH_MAX + " levels deep")
+                    .hint("as it stands", "put the value in quotes, or send the line without --json");
         } catch (JacksonException e) {
-            throw bad(number, e.getOriginalMessage());
+            throw bad(number, plain(e.getOriginalMessage()));
         }
         if (!hasValue) throw misfit(number, "has no value").hint("to delete a key", "\"value\":null");
-        if (its < Event.ANY) throw misfit(number, "has partition " + its);
         return new Event(topic, partition >= 0 ? partition : its, timestampMs, keyBytes == null ? key : keyBytes,
                 valueBytes == null ? value : valueBytes, headers);
+    }
+
+    /// The value of a field that is a whole number; -1 says "any".
+    private static long whole(JsonParser json, long number, long most) {
+        String text = json.getString();
+        if (json.currentToken() == JsonToken.VALUE_NUMBER_INT && text.length() <= DIGITS_MAX) {
+            long value = Long.parseLong(text);
+            if (value >= -1 && value <= most) return value;
+        }
+        // Tools that know only one kind of number write 1.7e12.
+        if (json.currentToken() == JsonToken.VALUE_NUMBER_FLOAT) {
+            double value = Double.parseDouble(text);
+            if (value == Math.rint(value) && value >= 0 && value < Math.min(most, 0x1p53)) return (long) value;
+        }
+        String shown = json.currentToken() == JsonToken.VALUE_STRING ? '"' + text + '"' : text;
+        throw misfit(number, "has " + json.currentName() + " " + Printable.escape(shown.substring(0,
+                Math.min(shown.length(), SHOWN_MAX)))).hint("expected", "a whole number from 0 on, without quotes"
+                + (most == Long.MAX_VALUE ? ": milliseconds since 1970" : ""));
+    }
+
+    private static byte[] base64(JsonParser json, long number) {
+        if (json.currentToken() == JsonToken.VALUE_STRING) return json.getBinaryValue();
+        throw misfit(number, "has a " + json.currentName() + " that is no text in quotes");
     }
 
     private static Failure unknown(long number, String name) {
@@ -112,6 +151,11 @@ final class JsonEvents {
         if (!isText) json.put(name + BASE64, Base64.getEncoder().encodeToString(bytes));
     }
 
+    /// The parser's complaint without its advice to programmers.
+    private static String plain(String complaint) {
+        return ADVICE.matcher(complaint).replaceFirst("").replace("`", "");
+    }
+
     private static Failure bad(long number, String why) {
         return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + number + " is not JSON: " + why);
     }
@@ -147,7 +191,7 @@ final class JsonEvents {
                     name = json.getString();
                 }
                 case "value" -> value = value == null ? bytes(json, line) : value;
-                case "valueBase64" -> value = json.getBinaryValue();
+                case "valueBase64" -> value = base64(json, number);
                 default -> throw bad(number, "a header has key and value, not " + field);
             }
         }

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,8 +29,6 @@ import moldau.wire.batch.Header;
 
 /// `moldau produce TOPIC [file...]`: each line becomes an event.
 public final class Produce {
-    private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-    private static final List<String> ACKS = List.of("all", "-1", "1", "0");
     /// Files come faster than keys are pressed: four times the default.
     private static final String BATCH_BYTES = "65536";
 
@@ -48,8 +46,8 @@ public final class Produce {
                 .flag("--whole", "each file, or the input, is one event")
                 .flag("--json", "each line is JSON, as consume -o json writes it")
                 .flag("-Z,--tombstone", "an empty line is a null value")
-                .value("-z,--compression", "codec", "none, gzip, snappy, lz4, zstd")
-                .value("--acks", "all|1|0", "who has to have it, all by default"), words);
+                .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "how batches are packed")
+                .choice("--acks", "all|-1|1|0", "who has to have it, all by default"), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("needs a topic");
         String topic = given.words().getFirst();
@@ -66,59 +64,108 @@ public final class Produce {
         var events = new Events(given, topic);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
+        long bytes = bytes(files);
         Map<String, String> settings = settings(given);
+        cluster.prefer("batch.size", BATCH_BYTES);
         cluster.awaitTopic(topic);
         try (Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
-            if (files.isEmpty()) return pump(producer, events, parting, terminal.in());
-            long count = 0;
-            try (var progress = new ProgressLine(terminal, bytes(files))) {
-                var read = new AtomicLong();
-                for (String file : files) count += pump(producer, events, parting, file, done ->
-                        progress.at(read.addAndGet(done)));
+            var pump = new Pump(producer, events, parting);
+            if (files.isEmpty()) {
+                pump.send(terminal.in(), null);
+            } else {
+                try (var progress = new ProgressLine(terminal, bytes)) {
+                    var read = new AtomicLong();
+                    for (String file : files) pump.send(file, done -> progress.at(read.addAndGet(done)));
+                }
             }
-            return count;
+            return pump.count;
         }
     }
 
-    /// Of all files; what is none is found when its turn comes.
+    /// Of all files.
+    ///
+    /// @throws Failure if one cannot be read: that is to be known before anything of the others is written
     private static long bytes(List<String> files) {
         long sum = 0;
-        for (String each : files) sum += new File(each).length();
+        for (String each : files) {
+            var file = new File(each);
+            if (!file.exists()) throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", each + " does not exist");
+            if (file.isDirectory() || !file.canRead()) {
+                throw unreadable(each, file.isDirectory() ? "it is a directory" : "permission denied");
+            }
+            sum += file.length();
+        }
         return sum;
     }
 
-    private static long pump(
-            Producer producer, Events events, Parting parting, String file, IntConsumer read) {
-        try (InputStream in = Files.newInputStream(Path.of(file))) {
-            return pump(producer, events, parting, new FilterInputStream(in) {
-                @Override
-                public int read(byte[] into, int from, int count) throws IOException {
-                    int came = super.read(into, from, count);
-                    read.accept(Math.max(0, came));
-                    return came;
-                }
-            });
-        } catch (NoSuchFileException e) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
-        }
+    private static Failure unreadable(String file, String why) {
+        return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + why);
     }
 
-    private static long pump(Producer producer, Events events, Parting parting, InputStream in) {
-        Lines lines = parting.lines(in);
-        var deliveries = new Deliveries();
-        long count = 0;
-        for (byte[] line; (line = lines.next()) != null; ) {
-            if (++count == 1 && !parting.isWhole()) line = withoutMark(line);
-            deliveries.watch(producer.send(events.of(line, count)));
-            if (lines.mayWait()) producer.flush();
+    /// Sends what inputs hold, one after the other.
+    private static final class Pump {
+        private final Producer producer;
+        private final Events events;
+        private final Parting parting;
+        private final Deliveries deliveries = new Deliveries();
+        /// Of all inputs.
+        private long count;
+
+        Pump(Producer producer, Events events, Parting parting) {
+            this.producer = producer;
+            this.events = events;
+            this.parting = parting;
+        }
+
+        void send(String file, IntConsumer read) {
+            try (InputStream in = Files.newInputStream(Path.of(file))) {
+                send(new FilterInputStream(in) {
+                    @Override
+                    public int read(byte[] into, int from, int length) throws IOException {
+                        int came = super.read(into, from, length);
+                        read.accept(Math.max(0, came));
+                        return came;
+                    }
+                }, file);
+            } catch (IOException e) {
+                throw withProgress(unreadable(file, e.getMessage()), file, 0);
+            }
+        }
+
+        /// @param file null for the input of the command
+        void send(InputStream in, String file) {
+            Lines lines = parting.lines(in);
+            long number = 1;
+            try {
+                for (byte[] line; (line = lines.next()) != null; number++) {
+                    if (number == 1 && !parting.isWhole()) line = withoutMark(line);
+                    if (events.isOne(line)) {
+                        deliveries.watch(producer.send(events.of(line, number)));
+                        count++;
+                    }
+                    if (lines.mayWait()) producer.flush();
+                    deliveries.check();
+                }
+            } catch (Failure bad) {
+                throw withProgress(bad, file, number);
+            }
+            producer.flush();
             deliveries.check();
         }
-        producer.flush();
-        deliveries.check();
-        return count;
+
+        /// Who mends the input and tries again must know what not to send twice.
+        ///
+        /// @param number of the line that was not sent; 0 if no line is at fault
+        private Failure withProgress(Failure bad, String file, long number) {
+            producer.flush();
+            deliveries.check();
+            if (file != null && number > 0) bad.hint("in", file);
+            if (count == 0) return bad.hint("written", "nothing");
+            bad.hint("written", count + (count == 1 ? " event" : " events") + " before it, none after it");
+            if (number == 0 || parting.delimiter() != null) return bad;
+            return bad.hint("when it is mended", "send only the rest, as tail -n +" + number + " gives it");
+        }
     }
 
     /// A text's byte-order mark is no part of its first line.
@@ -135,13 +182,10 @@ public final class Produce {
     }
 
     private static Map<String, String> settings(Arguments given) {
-        String codec = given.get("--compression", "none");
-        if (!CODECS.contains(codec)) {
-            throw given.grammar().misused("--compression is one of " + String.join(", ", CODECS));
-        }
-        String acks = given.get("--acks", "all");
-        if (!ACKS.contains(acks)) throw given.grammar().misused("--acks is one of " + String.join(", ", ACKS));
-        return Map.of("compression.type", codec, "acks", acks, "batch.size", BATCH_BYTES);
+        var chosen = new HashMap<String, String>();
+        Session.choose(chosen, given, "--compression", "compression.type", given.get("--compression", ""));
+        Session.choose(chosen, given, "--acks", "acks", given.get("--acks", ""));
+        return chosen;
     }
 
     /// What lines mean.
@@ -177,6 +221,13 @@ public final class Produce {
             if (format == null) return;
             if (format.has('k')) given.exclude("--key", "--format");
             if (format.has('p')) given.exclude("--partition", "--format");
+        }
+
+        /// Between lines of JSON an empty one is none; elsewhere it is an empty value.
+        boolean isOne(byte[] line) {
+            if (!isJson) return true;
+            for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return true;
+            return false;
         }
 
         Event of(byte[] line, long number) {

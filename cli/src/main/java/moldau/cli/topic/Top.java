@@ -38,9 +38,8 @@ public final class Top {
         Arguments given = Session.read(terminal, Session.grammar("moldau top [--once] [-n 10] [-o json]")
                 .flag("--once", "one look of two seconds, as plain text")
                 .value("-n,--lines", "count", "topics and groups to show; 10")
-                .value("-o,--output", "json", "a line of JSON for each topic and group; with --once"), words);
+                .choice("-o,--output", "json", "a line of JSON for each topic and group; with --once"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         int lines = given.integer("--lines", LINES, 1);
         boolean isJson = given.get("--output", "").equals("json");
         return Session.run(terminal, given, null, cluster -> look(terminal, cluster, lines, isJson,
@@ -48,7 +47,8 @@ public final class Top {
     }
 
     private static int look(Terminal terminal, ClusterClients cluster, int lines, boolean isJson, boolean isOnce) {
-        var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of("auto.offset.reset", "earliest")));
+        cluster.prefer("auto.offset.reset", "earliest");
+        var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of()));
         outlook.next();
         try (Stopping stopping = Stopping.onSignal()) {
             while (!stopping.isAsked()) {

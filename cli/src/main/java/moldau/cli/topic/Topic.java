@@ -13,6 +13,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Spelling;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -61,7 +62,12 @@ public final class Topic {
             configs.put("retention.ms", retention.equals("forever") ? "-1"
                     : Long.toString(given.durationMs("--retention")));
         }
-        configs.putAll(given.pairs("--config"));
+        given.pairs("--config").forEach((key, value) -> {
+            String other = configs.put(key, value);
+            if (other == null || other.equals(value)) return;
+            throw given.grammar().misused("-c says " + key + "=" + value + ", and "
+                    + (key.equals("retention.ms") ? "--retention" : "--compact") + " says " + other);
+        });
         return configs;
     }
 
@@ -97,7 +103,7 @@ public final class Topic {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau topic describe NAME [-o json]")
-                .value("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a topic");
         return Session.run(terminal, given, name, cluster -> {
@@ -177,9 +183,13 @@ public final class Topic {
         if (configs.isEmpty() && !given.has("--unset") && !given.has("--partitions")) {
             throw given.grammar().misused("needs something to change");
         }
+        for (String key : given.all("--unset")) {
+            if (configs.containsKey(key)) throw given.grammar().misused(key + " is both set and unset");
+        }
         return Session.run(terminal, given, name, cluster -> {
             cluster.topic(name);
             Admin admin = cluster.admin();
+            expectSettings(admin, name, given.all("--unset"));
             if (given.has("--partitions")) {
                 admin.createPartitions(name, given.integer("--partitions", 0), null);
                 terminal.out().println(name + " has " + given.get("--partitions", "") + " partitions");
@@ -196,6 +206,22 @@ public final class Topic {
             }
             return Exit.OK;
         });
+    }
+
+    /// A cluster takes it without a word that a setting is removed which there never was.
+    private static void expectSettings(Admin admin, String topic, List<String> keys) {
+        if (keys.isEmpty()) return;
+        var known = new ArrayList<String>();
+        for (var each : admin.configs(Admin.TOPIC, topic, null)) known.add(each.name());
+        // Some are told only to those who ask for them by name.
+        for (var each : admin.configs(Admin.TOPIC, topic, keys)) known.add(each.name());
+        for (String key : keys) {
+            if (known.contains(key)) continue;
+            Failure failure = Failure.usage("topics have no setting '" + key + "'");
+            String nearest = Spelling.to(key, known);
+            throw nearest.isEmpty() ? failure.hint("what is set", "moldau topic describe " + topic)
+                    : failure.hint("did you mean", "--unset " + nearest);
+        }
     }
 
     private static int delete(Terminal terminal, List<String> words) {

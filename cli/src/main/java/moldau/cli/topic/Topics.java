@@ -22,9 +22,8 @@ public final class Topics {
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau topics [--all] [-o json|name]")
                 .flag("-a,--all", "also internal topics")
-                .value("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> list(terminal, given, cluster));
     }
 

@@ -35,9 +35,8 @@ public final class TransactionCommand {
         Arguments given = Session.read(terminal, Session.grammar("moldau txn ls [--open] [--longer 5m] [-o json]")
                 .flag("--open", "only those that have not ended")
                 .value("--longer", "5m", "only those that began longer ago")
-                .value("-o,--output", "json", "a line of JSON each"), words);
+                .choice("-o,--output", "json", "a line of JSON each"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         long longerMs = given.has("--longer") ? given.durationMs("--longer") : -1;
         var request = ListTransactionsRequest.DEFAULT.withDurationFilter(longerMs)
                 .withStateFilters(given.has("--open") || longerMs >= 0 ? OPEN : List.of());
@@ -62,7 +61,7 @@ public final class TransactionCommand {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau txn describe ID [-o json]")
-                .value("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "a line of JSON"), words);
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
         return Session.run(terminal, given, null, cluster -> {

@@ -65,7 +65,6 @@ public final class UserCommand {
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau user ls"), words);
         if (given == null) return Exit.OK;
-        given.word("");
         return Session.run(terminal, given, null, cluster -> {
             var table = new Table("USER", "LOGS IN BY");
             Map<String, Map<ScramMechanism, Integer>> users = cluster.admin().users().describe(List.of());

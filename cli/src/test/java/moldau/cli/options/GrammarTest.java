@@ -11,7 +11,7 @@ import moldau.cli.terminal.Failure;
 import org.junit.jupiter.api.Test;
 
 class GrammarTest {
-    private final Grammar grammar = new Grammar("tool NAME")
+    private final Grammar grammar = new Grammar("tool NAME [MORE]")
             .value("-n,--max", "count", "how many")
             .value("--set", "key=value", "a setting")
             .optional("--state", "state", "a filter")
@@ -54,6 +54,17 @@ class GrammarTest {
 
         assertEquals(Exit.USAGE, failure.exit());
         assertTrue(failure.text().contains("did you mean: --list"), failure.text());
+    }
+
+    @Test
+    void theUsageSaysHowManyWordsThereMayBe() {
+        Map.of("moldau topics [--all] [-o json|name]", 0,
+                "moldau balance --plan|--apply", 0,
+                "moldau topic trim NAME --max offset [-p partition] [--dry-run | --yes]", 1,
+                "moldau completion bash|zsh|fish\n  prints a script", 1,
+                "moldau stream topology NAME|FILE [FILE]", 2,
+                "moldau produce TOPIC [-f '%k %v\\n'] [file...]", Integer.MAX_VALUE)
+                .forEach((usage, most) -> assertEquals(most, UsageLine.wordsMax(usage, "--max"::equals), usage));
     }
 
     @Test

@@ -90,6 +90,7 @@ class ReadmeTest {
             for (String value : List.of("one", "two", "three")) assertTrue(output.contains(value),
                     command + "\n" + output);
         }
+        if (command.contains("consume clicks -o 0")) assertTrue(output.matches("\\d 0 \\w+\n"), output);
         if (command.endsWith("moldau topics")) assertTrue(output.contains("clicks"), output);
         if (command.endsWith("moldau groups")) assertTrue(output.contains("app"), output);
         if (command.contains("consume visits")) assertEquals(2000, output.lines().count());
