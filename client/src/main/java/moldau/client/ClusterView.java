@@ -1,6 +1,7 @@
 package moldau.client;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.TreeMap;
 import moldau.client.common.Cluster;
 import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
+import moldau.client.common.Uuid;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -20,13 +22,19 @@ public final class ClusterView {
         var partitions = new ArrayList<PartitionInfo>();
         var unauthorized = new HashSet<String>();
         var internal = new HashSet<String>();
+        var invalid = new HashSet<String>();
+        var ids = new HashMap<String, Uuid>();
         for (var topic : heard.topics()) {
+            if (topic.errorCode() == Errors.INVALID_TOPIC_EXCEPTION) invalid.add(topic.name());
+            if (topic.errorCode() == Errors.NONE) {
+                ids.put(topic.name(), new Uuid(topic.topicId().high(), topic.topicId().low()));
+            }
             if (topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED) unauthorized.add(topic.name());
             if (topic.isInternal()) internal.add(topic.name());
             for (var each : topic.partitions()) partitions.add(partition(topic.name(), each, nodes));
         }
-        return new Cluster(heard.clusterId(), nodes.values(), partitions, unauthorized, internal,
-                nodes.get(heard.controllerId()));
+        return new Cluster(heard.clusterId(), nodes.values(), partitions, unauthorized, invalid, internal,
+                nodes.get(heard.controllerId()), ids);
     }
 
     /// The brokers by id.

@@ -1,7 +1,9 @@
 package moldau.client;
 
+import java.io.Serializable;
+
 /// A partition of a topic, named.
-public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
+public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition>, Serializable {
     @Override
     public int compareTo(TopicPartition other) {
         int order = topic.compareTo(other.topic);

@@ -1,10 +1,13 @@
 package moldau.client.common;
 
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.TopicPartition;
@@ -17,7 +20,10 @@ public final class Cluster {
     private final Map<String, List<PartitionInfo>> byTopic = new HashMap<>();
     private final Set<String> unauthorizedTopics;
     private final Set<String> internalTopics;
+    private final Set<String> invalidTopics;
     private final Node controller;
+    private final Map<String, Uuid> topicIds;
+    private boolean isBootstrap;
 
     public Cluster(
             String clusterId, Collection<Node> nodes, Collection<PartitionInfo> partitions,
@@ -28,7 +34,22 @@ public final class Cluster {
     public Cluster(
             String clusterId, Collection<Node> nodes, Collection<PartitionInfo> partitions,
             Set<String> unauthorizedTopics, Set<String> internalTopics, Node controller) {
+        this(clusterId, nodes, partitions, unauthorizedTopics, Set.of(), internalTopics, controller);
+    }
+
+    public Cluster(
+            String clusterId, Collection<Node> nodes, Collection<PartitionInfo> partitions,
+            Set<String> unauthorizedTopics, Set<String> invalidTopics, Set<String> internalTopics, Node controller) {
+        this(clusterId, nodes, partitions, unauthorizedTopics, invalidTopics, internalTopics, controller, Map.of());
+    }
+
+    public Cluster(
+            String clusterId, Collection<Node> nodes, Collection<PartitionInfo> partitions,
+            Set<String> unauthorizedTopics, Set<String> invalidTopics, Set<String> internalTopics, Node controller,
+            Map<String, Uuid> topicIds) {
         this.clusterId = clusterId;
+        this.invalidTopics = Set.copyOf(invalidTopics);
+        this.topicIds = Map.copyOf(topicIds);
         this.unauthorizedTopics = Set.copyOf(unauthorizedTopics);
         this.internalTopics = Set.copyOf(internalTopics);
         this.controller = controller;
@@ -46,6 +67,35 @@ public final class Cluster {
     /// One that knows nothing.
     public static Cluster empty() {
         return new Cluster(null, List.of(), List.of(), Set.of(), Set.of());
+    }
+
+    /// One that knows only where to ask. Its nodes have negative ids.
+    public static Cluster bootstrap(List<InetSocketAddress> addresses) {
+        var nodes = new ArrayList<Node>();
+        for (var each : addresses) nodes.add(new Node(-1 - nodes.size(), each.getHostString(), each.getPort()));
+        var cluster = new Cluster(null, nodes, List.of(), Set.of(), Set.of());
+        cluster.isBootstrap = true;
+        return cluster;
+    }
+
+    public boolean isBootstrapConfigured() {
+        return isBootstrap;
+    }
+
+    /// A copy that has these partitions too.
+    public Cluster withPartitions(Map<TopicPartition, PartitionInfo> more) {
+        var all = new HashMap<>(partitions);
+        all.putAll(more);
+        return new Cluster(clusterId, nodes.values(), all.values(), unauthorizedTopics, invalidTopics, internalTopics,
+                controller, topicIds);
+    }
+
+    /// The broker, if it has a replica of the partition that can be read.
+    public Optional<Node> nodeIfOnline(TopicPartition partition, int id) {
+        PartitionInfo known = partitions.get(partition);
+        return Optional.ofNullable(nodes.get(id)).filter(node -> known != null
+                && Arrays.asList(known.replicas()).contains(node)
+                && !Arrays.asList(known.offlineReplicas()).contains(node));
     }
 
     public List<Node> nodes() {
@@ -106,8 +156,46 @@ public final class Cluster {
         return clusterId;
     }
 
+    public ClusterResource clusterResource() {
+        return new ClusterResource(clusterId);
+    }
+
+    public Set<String> invalidTopics() {
+        return invalidTopics;
+    }
+
+    public Collection<Uuid> topicIds() {
+        return topicIds.values();
+    }
+
+    /// [Uuid#ZERO_UUID] if it is not known.
+    public Uuid topicId(String topic) {
+        return topicIds.getOrDefault(topic, Uuid.ZERO_UUID);
+    }
+
+    /// Null if it is not known.
+    public String topicName(Uuid topicId) {
+        for (var each : topicIds.entrySet()) if (each.getValue().equals(topicId)) return each.getKey();
+        return null;
+    }
+
     public Node controller() {
         return controller;
+    }
+
+    private List<Object> parts() {
+        return Arrays.asList(clusterId, nodes, partitions, unauthorizedTopics, invalidTopics, internalTopics,
+                controller, topicIds, isBootstrap);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Cluster that && parts().equals(that.parts());
+    }
+
+    @Override
+    public int hashCode() {
+        return parts().hashCode();
     }
 
     @Override

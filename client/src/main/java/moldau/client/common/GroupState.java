@@ -34,7 +34,7 @@ public enum GroupState {
                     RECONCILING);
             case SHARE -> Set.of(STABLE, DEAD, EMPTY);
             case STREAMS -> Set.of(STABLE, DEAD, EMPTY, ASSIGNING, RECONCILING, NOT_READY);
-            case UNKNOWN -> throw new IllegalArgumentException("Group type not known");
+            case UNKNOWN -> throw new IllegalArgumentException("A group of an unknown type has no known states.");
         };
     }
 

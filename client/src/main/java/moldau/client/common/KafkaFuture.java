@@ -1,5 +1,6 @@
 package moldau.client.common;
 
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -7,39 +8,44 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
-/// What an administrator's call will come to.
+/// What an administrator's call will come to. A future that follows from another fails, or is cancelled, as that is.
 public class KafkaFuture<T> implements Future<T> {
-    private final CompletableFuture<T> answer;
+    private final GuardedFuture<T> answer = new GuardedFuture<>();
 
-    private KafkaFuture(CompletableFuture<T> answer) {
-        this.answer = answer;
+    public KafkaFuture() {
     }
 
     /// As [java.util.function.Function].
+    @FunctionalInterface
     public interface BaseFunction<A, B> {
         B apply(A a);
     }
 
     /// As [java.util.function.BiConsumer].
+    @FunctionalInterface
     public interface BiConsumer<A, B> {
         void accept(A a, B b);
     }
 
     public static <U> KafkaFuture<U> completedFuture(U value) {
-        return new KafkaFuture<>(CompletableFuture.completedFuture(value));
+        var future = new KafkaFuture<U>();
+        future.complete(value);
+        return future;
     }
 
     /// One that comes to what a stage comes to.
     public static <U> KafkaFuture<U> of(CompletionStage<U> stage) {
-        return new KafkaFuture<>(stage.toCompletableFuture());
+        var future = new KafkaFuture<U>();
+        stage.whenComplete((value, why) -> future.settle(value, bare(why)));
+        return future;
     }
 
     /// Completes when all have, and fails if one does.
     public static KafkaFuture<Void> allOf(KafkaFuture<?>... futures) {
-        CompletableFuture<?>[] answers = new CompletableFuture<?>[futures.length];
-        for (int i = 0; i < futures.length; i++) answers[i] = futures[i].answer;
-        return new KafkaFuture<>(CompletableFuture.allOf(answers));
+        return of(CompletableFuture.allOf(Stream.of(futures).map(each -> each.toCompletionStage().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)));
     }
 
     public CompletionStage<T> toCompletionStage() {
@@ -47,11 +53,44 @@ public class KafkaFuture<T> implements Future<T> {
     }
 
     public <R> KafkaFuture<R> thenApply(BaseFunction<T, R> function) {
-        return new KafkaFuture<>(answer.thenApply(function::apply));
+        var next = new KafkaFuture<R>();
+        answer.whenComplete((value, why) -> {
+            try {
+                next.settle(why == null ? function.apply(value) : null, bare(why));
+            } catch (RuntimeException | Error thrown) {
+                next.completeExceptionally(thrown);
+            }
+        });
+        return next;
     }
 
+    /// What the action throws counts only if this future has not failed.
     public KafkaFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
-        return new KafkaFuture<>(answer.whenComplete((value, why) -> action.accept(value, bare(why))));
+        var next = new KafkaFuture<T>();
+        answer.whenComplete((value, why) -> {
+            try {
+                action.accept(value, bare(why));
+                next.settle(value, bare(why));
+            } catch (RuntimeException | Error thrown) {
+                next.completeExceptionally(why == null ? thrown : bare(why));
+            }
+        });
+        return next;
+    }
+
+    private void settle(T value, Throwable why) {
+        if (why == null) complete(value);
+        else completeExceptionally(why);
+    }
+
+    protected boolean complete(T newValue) {
+        return answer.succeed(newValue);
+    }
+
+    protected boolean completeExceptionally(Throwable newException) {
+        // The JDK takes off one such wrapper, and this one is the failure itself.
+        return answer.fail(newException instanceof CompletionException
+                ? new CompletionException(newException) : newException);
     }
 
     private static Throwable bare(Throwable why) {
@@ -65,17 +104,30 @@ public class KafkaFuture<T> implements Future<T> {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        return answer.get();
+        try {
+            return answer.get();
+        } catch (CancellationException cancelled) {
+            throw first(cancelled);
+        }
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        return answer.get(timeout, unit);
+        try {
+            return answer.get(timeout, unit);
+        } catch (CancellationException cancelled) {
+            throw first(cancelled);
+        }
+    }
+
+    /// The JDK wraps a cancellation in a new one for each who asks.
+    private static CancellationException first(CancellationException thrown) {
+        return thrown.getCause() instanceof CancellationException original ? original : thrown;
     }
 
     /// What it came to, or `valueIfAbsent` while that is not known.
     public T getNow(T valueIfAbsent) throws InterruptedException, ExecutionException {
-        return answer.isDone() ? answer.get() : valueIfAbsent;
+        return answer.isDone() ? get() : valueIfAbsent;
     }
 
     @Override
@@ -90,5 +142,11 @@ public class KafkaFuture<T> implements Future<T> {
     @Override
     public boolean isDone() {
         return answer.isDone();
+    }
+
+    @Override
+    public String toString() {
+        return answer.handle((value, why) -> "KafkaFuture{value=" + value + ",exception=" + bare(why) + ",done=true}")
+                .getNow("KafkaFuture{value=null,exception=null,done=false}");
     }
 }

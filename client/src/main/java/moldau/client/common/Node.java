@@ -7,6 +7,7 @@ public class Node {
     private static final Node NONE = new Node(-1, "", -1);
 
     private final int id;
+    private final String idString;
     private final String host;
     private final int port;
     private final String rack;
@@ -21,7 +22,12 @@ public class Node {
     }
 
     public Node(int id, String host, int port, String rack, boolean isFenced) {
+        this(id, host, port, rack, isFenced, Integer.toString(id));
+    }
+
+    protected Node(int id, String host, int port, String rack, boolean isFenced, String idString) {
         this.id = id;
+        this.idString = idString;
         this.host = host;
         this.port = port;
         this.rack = rack;
@@ -42,7 +48,7 @@ public class Node {
     }
 
     public String idString() {
-        return Integer.toString(id);
+        return idString;
     }
 
     public String host() {

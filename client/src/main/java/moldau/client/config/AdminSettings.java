@@ -16,13 +16,13 @@ public final class AdminSettings {
             .include(SecuritySettings.TABLE);
 
     public static final Setting<List<String>> BOOTSTRAP_CONTROLLERS =
-            TABLE.add(ofList("bootstrap.controllers").high()
+            TABLE.add(ofList(ClientKeys.BOOTSTRAP_CONTROLLERS).high()
                     .note("Some controllers, as `host:port`, to talk to instead of brokers."));
     public static final Setting<Integer> DEFAULT_API_TIMEOUT_MS =
-            TABLE.add(ofInt("default.api.timeout.ms", 60_000).atLeast(0)
+            TABLE.add(ofInt(ClientKeys.DEFAULT_API_TIMEOUT_MS, 60_000).atLeast(0)
                     .note("How long a call may take that names no timeout."));
     public static final Setting<Integer> RETRIES =
-            TABLE.add(ofInt("retries", Integer.MAX_VALUE).between(0, Integer.MAX_VALUE).low()
+            TABLE.add(ofInt(ClientKeys.RETRIES, Integer.MAX_VALUE).between(0, Integer.MAX_VALUE).low()
                     .note("How often a failed request is repeated."));
 
     static {

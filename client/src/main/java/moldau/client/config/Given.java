@@ -67,8 +67,7 @@ public final class Given {
     /// @throws ConfigException if nothing is given
     public <T> T one(String name, Class<T> kind) {
         if (!has(name)) {
-            throw new ConfigException("Missing required configuration \"" + name
-                    + "\" which has no default value.");
+            throw ConfigDef.missing(name);
         }
         return made(name, values.get(name), kind);
     }

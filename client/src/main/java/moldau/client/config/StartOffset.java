@@ -16,8 +16,7 @@ enum StartOffset implements Limit {
     public String complaint(Object value) {
         String text = (String) value;
         if (WORDS.contains(text) || isDuration(text)) return "";
-        return "The value must be either 'earliest', 'latest', 'none' or of the format "
-                + "'by_duration:<PnDTnHnMn.nS>'.";
+        return "choose among earliest, latest, none and by_duration:TIME, where TIME is such as PT1H";
     }
 
     private static boolean isDuration(String text) {

@@ -239,7 +239,8 @@ public class ConfigDef {
         return named;
     }
 
-    static ConfigException missing(String name) {
+    /// For a setting that has to be given and is not.
+    public static ConfigException missing(String name) {
         return new ConfigException("The setting \"" + name + "\" has no default and has to be given.");
     }
 

@@ -1,6 +1,7 @@
 package moldau.client.common.config;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.Map;
 import moldau.client.common.KafkaException;
 
 /// A class that a program names in its own settings: a serde, a handler. Only clients and streams
@@ -50,6 +51,14 @@ public final class NamedClass {
         } catch (ClassNotFoundException _) {
             return null;
         }
+    }
+
+    /// Names the class of an object that a program gives in the place of a setting.
+    ///
+    /// @param given null if the setting has to be there
+    public static void put(Map<String, Object> settings, String setting, Object given) {
+        if (given != null) settings.put(setting, given.getClass());
+        else if (settings.get(setting) == null) throw ConfigDef.missing(setting);
     }
 
     /// A new object of the class, made by its constructor without parameters.

@@ -9,6 +9,8 @@ import moldau.base.settings.SettingTable;
 
 /// Makes Kafka's [ConfigDef] of one of our tables, so that each setting is declared once.
 public final class TableDefinitions {
+    private static final String ASSIGNORS = "partition.assignment.strategy";
+
     private TableDefinitions() {
     }
 
@@ -30,6 +32,10 @@ public final class TableDefinitions {
     private static ConfigDef.ConfigKey key(Setting<?> setting) {
         Object preset = setting.traits().required() ? ConfigDef.NO_DEFAULT_VALUE : setting.preset();
         if (setting.kind() == Kind.CLASS && preset instanceof String name) preset = NamedClass.find(name);
+        // Programs that read the default assignors find classes, as in Kafka.
+        if (setting.key().equals(ASSIGNORS) && preset instanceof List<?> names) {
+            preset = names.stream().map(name -> NamedClass.find(name.toString())).toList();
+        }
         return new ConfigDef.ConfigKey(setting.key(), ConfigDef.Type.valueOf(setting.kind().name()), preset,
                 validator(setting), ConfigDef.Importance.valueOf(setting.traits().importance().name()), setting.note(),
                 null, -1, ConfigDef.Width.NONE, setting.key(), List.of(), null, setting.traits().internal());

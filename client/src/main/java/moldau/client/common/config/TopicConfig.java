@@ -45,6 +45,10 @@ public final class TopicConfig {
     public static final String ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG =
             "errors.deadletterqueue.group.enable";
 
-    private TopicConfig() {
+    /// @deprecated records are not converted to older formats
+    @Deprecated
+    public static final String MESSAGE_DOWNCONVERSION_ENABLE_CONFIG = "message.downconversion.enable";
+
+    public TopicConfig() {
     }
 }

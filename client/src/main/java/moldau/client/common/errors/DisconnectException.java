@@ -2,6 +2,8 @@ package moldau.client.common.errors;
 
 /// The connection ended while an answer was awaited.
 public class DisconnectException extends RetriableException {
+    public static final DisconnectException INSTANCE = new DisconnectException();
+
     private static final long serialVersionUID = 1L;
 
     public DisconnectException() {

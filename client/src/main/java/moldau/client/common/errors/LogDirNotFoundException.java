@@ -11,4 +11,8 @@ public class LogDirNotFoundException extends ApiException {
     public LogDirNotFoundException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    public LogDirNotFoundException(Throwable cause) {
+        super(cause);
+    }
 }

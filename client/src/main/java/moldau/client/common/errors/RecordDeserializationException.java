@@ -14,13 +14,19 @@ public class RecordDeserializationException extends SerializationException {
     public enum DeserializationExceptionOrigin { KEY, VALUE }
 
     private final DeserializationExceptionOrigin origin;
-    private final transient TopicPartition partition;
+    private final TopicPartition partition;
     private final long offset;
     private final TimestampType timestampType;
     private final long timestamp;
     private final transient ByteBuffer keyBuffer;
     private final transient ByteBuffer valueBuffer;
     private final transient Headers headers;
+
+    /// @deprecated it tells nothing of the record
+    @Deprecated
+    public RecordDeserializationException(TopicPartition partition, long offset, String message, Throwable cause) {
+        this(null, partition, offset, -1, TimestampType.NO_TIMESTAMP_TYPE, null, null, null, message, cause);
+    }
 
     public RecordDeserializationException(
             DeserializationExceptionOrigin origin, TopicPartition partition, long offset,

@@ -30,6 +30,17 @@ public class Bytes implements Comparable<Bytes> {
         return bytes;
     }
 
+    /// The next greater value of the same length.
+    ///
+    /// @throws IndexOutOfBoundsException if there is none
+    public static Bytes increment(Bytes input) throws IndexOutOfBoundsException {
+        byte[] next = input.get().clone();
+        for (int i = next.length - 1; i >= 0; i--) {
+            if (++next[i] != 0) return new Bytes(next);
+        }
+        throw new IndexOutOfBoundsException("No value of " + next.length + " bytes is greater than " + input + ".");
+    }
+
     @Override
     public int hashCode() {
         if (hashCode == 0) {

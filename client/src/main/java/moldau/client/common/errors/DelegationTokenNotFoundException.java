@@ -1,0 +1,14 @@
+package moldau.client.common.errors;
+
+/// The cluster knows no such token.
+public class DelegationTokenNotFoundException extends ApiException {
+    private static final long serialVersionUID = 1L;
+
+    public DelegationTokenNotFoundException(String message) {
+        super(message);
+    }
+
+    public DelegationTokenNotFoundException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,14 @@
+package moldau.client.common.errors;
+
+/// That controller is no voter.
+public class VoterNotFoundException extends ApiException {
+    private static final long serialVersionUID = 1L;
+
+    public VoterNotFoundException(String message) {
+        super(message);
+    }
+
+    public VoterNotFoundException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,21 @@
+package moldau.client.common.quota;
+
+import java.util.Collection;
+import java.util.List;
+
+/// Which entities' quotas are wanted.
+///
+/// @param strict whether entities are left out that have more parts than the components name
+public record ClientQuotaFilter(Collection<ClientQuotaFilterComponent> components, boolean strict) {
+    public static ClientQuotaFilter contains(Collection<ClientQuotaFilterComponent> components) {
+        return new ClientQuotaFilter(components, false);
+    }
+
+    public static ClientQuotaFilter containsOnly(Collection<ClientQuotaFilterComponent> components) {
+        return new ClientQuotaFilter(components, true);
+    }
+
+    public static ClientQuotaFilter all() {
+        return contains(List.of());
+    }
+}
