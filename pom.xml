@@ -131,6 +131,7 @@
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Not marked as safe beside other modules, but it only reads; .mvn/jvm.config spares the warning. -->
             <id>find-jdk-25</id>
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration>
@@ -180,7 +181,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>${surefire.args}</argLine>
             <trimStackTrace>false</trimStackTrace>

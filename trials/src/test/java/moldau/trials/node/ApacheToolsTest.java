@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's own command-line tools, each in its process, against our node.
+@Tag("long")
 class ApacheToolsTest {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
     private static final String PRODUCER = "org.apache.kafka.tools.ConsoleProducer";

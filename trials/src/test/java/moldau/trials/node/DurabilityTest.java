@@ -23,10 +23,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nothing that was acknowledged is lost, whatever becomes of the process.
+@Tag("long")
 class DurabilityTest {
     private static final int ROUNDS = 3;
     private static final int ACKNOWLEDGED_PER_ROUND = 300;

@@ -19,11 +19,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One data directory, used by our node and by Apache Kafka in turns: everything stays, and groups of
 /// either protocol read on where they were.
+@Tag("long")
 class InterchangeTest {
     /// By protocol, one with a hash below zero and one above: they find their partition by it.
     private static final Map<String, List<String>> GROUPS = Map.of(

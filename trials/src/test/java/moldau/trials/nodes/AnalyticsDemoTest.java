@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import moldau.demo.AnalyticsDemo;
 import moldau.demo.Nodes;
 import moldau.trials.node.NodeProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The page of the analytics demo on what `moldau cluster up` starts, of which a node is killed twice: in the end it
 /// has counted what was sent, no less and no more.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class AnalyticsDemoTest {
     private static final int RATE = 400;
 

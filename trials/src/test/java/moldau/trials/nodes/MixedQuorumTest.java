@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.Member.Make;
 import moldau.trials.nodes.ThreeVoters.Voting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Voters of Apache Kafka and ours in one quorum: votes and fetches go both ways, and leadership goes
 /// to ours and back.
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("long")
 class MixedQuorumTest {
     @TempDir
     Path dir;

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.Member.Make;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our brokers and Apache Kafka's copy from each other, under a controller of either.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class MixedReplicationTest {
     @TempDir
     Path dir;

@@ -19,12 +19,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Transactions over partitions that our brokers and Apache Kafka's lead, coordinated by either.
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("long")
 class MixedTransactionsTest {
     private static final int PRODUCERS = 6;
     private static final int PARTITIONS = 3;

@@ -11,6 +11,7 @@ import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// write: brokers and controllers of either make keep their replicas, which get directories on the way
 /// (KIP-584, KIP-858, KAFKA-16162).
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class MixedUpgradeTest {
     private static final int PARTITIONS = 6;
     private static final String METADATA = "metadata.version";

@@ -25,11 +25,13 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Bytes of a log turn on the disk of a broker that is up (I11): it finds out, alone or because of whoever
 /// reads, and has again what the other replicas have.
+@Tag("long")
 class RotTest {
     private static final int BATCHES = 300;
 

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One of our brokers and one of Apache Kafka's, which come to the controller by certificates and to each other by
 /// passwords under TLS.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class SecureMixedTest {
     private static final String JAAS = "org.apache.kafka.common.security.";
 

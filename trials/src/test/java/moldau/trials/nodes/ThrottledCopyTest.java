@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Replication throttles (KIP-73), on the leader's side, on the follower's, and with a node of Apache
 /// Kafka's at the other end.
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("long")
 class ThrottledCopyTest {
     private static final String LEADER = "leader.replication.throttled.";
     private static final String FOLLOWER = "follower.replication.throttled.";

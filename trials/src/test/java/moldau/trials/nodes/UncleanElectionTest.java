@@ -17,6 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The last replica in sync is dead, and one that lacks a record is back: it leads when somebody chose
 /// to lose that record, and not before.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class UncleanElectionTest {
     private static final TopicPartition PARTITION = new TopicPartition("u", 0);
 

@@ -31,6 +31,7 @@ import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -170,6 +171,7 @@ class ConsoleLogInTest {
     }
 
     @Test
+    @Tag("long")
     void aBrowserIsLedToTheLogInAndBack() throws Exception {
         Browser.walk(home, "console.mjs", pages, "orders", "readers", "paid by nobody", "admin", PASSWORD);
     }

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Seeds over all shapes of clusters, one process a core: a few in each build, twenty thousand with
 /// `mvn -Pnightly`.
+@Tag("long")
 class SwarmTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 4);
     private static final long FROM = Long.getLong("simulation.from", 0x5000);

@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import moldau.client.Groups;
 import moldau.streams.KafkaStreams;
 import moldau.trials.node.NodeProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Processes that end in the middle: whoever comes after them goes on, and nothing is lost.
+@Tag("long")
 class CrashTest {
     private static final int KEYS = 50;
 
@@ -33,7 +36,10 @@ class CrashTest {
                 Process process = CountingProcess.start(settings, home.resolve("log-" + round));
                 try {
                     total += write(lab);
-                    lab.read("out", total);
+                    // At least once: only what came since the last commit may be counted again.
+                    long written = total;
+                    Lab.until("committed", () -> written <= lab.admin().groups().committed("killed").values().stream()
+                            .mapToLong(Groups.Committed::offset).sum());
                     total += write(lab);
                 } finally {
                     process.destroyForcibly().waitFor();

@@ -18,6 +18,7 @@ import moldau.client.Consumer;
 import moldau.client.Groups;
 import moldau.client.Received;
 import moldau.streams.engine.group.Census;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// standby take over without reading their changelogs again.
 ///
 /// `-Dstreams.kills=10` kills more of them.
+@Tag("long")
 class KillingTest {
     private static final int KILLS = Integer.getInteger("streams.kills", 2);
     private static final int KEYS = 50;

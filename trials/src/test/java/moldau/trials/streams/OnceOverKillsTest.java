@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Properties;
 import moldau.streams.KafkaStreams;
 import moldau.trials.node.NodeProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Under exactly-once each record counts once although the broker is killed in the middle: with our Streams and
 /// with Apache Kafka's.
+@Tag("long")
 class OnceOverKillsTest {
     private static final int KEYS = 10;
     private static final int KILLS = 2;

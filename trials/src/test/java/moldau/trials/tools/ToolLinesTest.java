@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import moldau.base.sim.KeptAnswers;
 import moldau.trials.tools.Scenario.Step;
 import moldau.wire.Errors;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -29,6 +31,11 @@ class ToolLinesTest {
     private static final List<String> SCENARIOS = List.of(System.getProperty("moldau.scenarios",
             "topics,groups,members,consumers,configs,offsets,cluster,controllers,argparse,console,perf,perf-consumer,"
             + "dirs,users,transactions,acls").split(","));
+    private static final KeptAnswers KEPT = new KeptAnswers("kafka-tools-" + AppInfoParser.getVersion());
+
+    private interface Tool {
+        Said run(String script, List<String> words, String input);
+    }
 
     @TempDir
     Path home;
@@ -69,19 +76,27 @@ class ToolLinesTest {
         }
 
         static Side of(LoneNode node, Path home, LiveMembers members) throws IOException {
-            return new Side(node.address(), node.controller(), Files.createDirectories(home.resolve("files")), home, members);
+            return new Side(node.address(), node.controller(), Files.createDirectories(home.resolve("files")), home,
+                    members);
         }
     }
 
     private static List<String> differences(Scenario scenario, Path home) throws IOException {
-        Path apachesHome = home.resolve("apache");
-        Path oursHome = home.resolve("ours");
-        try (var apaches = new LoneNode(apachesHome, settings(apachesHome, scenario));
-                var ours = new LoneNode(oursHome, settings(oursHome, scenario));
-                var apachesMembers = new LiveMembers(apaches.address());
-                var ourMembers = new LiveMembers(ours.address())) {
-            return differences(scenario, Side.of(apaches, apachesHome, apachesMembers),
-                    Side.of(ours, oursHome, ourMembers));
+        List<Said> ours = onOwnNode(scenario, home.resolve("ours"), OurTool::run);
+        String name = scenario.name() + "-" + Integer.toHexString(scenario.steps().stream()
+                .map(step -> step.line() + step.input() + step.members()).toList().hashCode());
+        if (KEPT.of(name).map(kept -> differences(scenario, Said.allOf(kept), ours).isEmpty()).orElse(false)) {
+            return List.of();
+        }
+        List<Said> theirs = onOwnNode(scenario, home.resolve("apache"), ApacheTool::run);
+        KEPT.keep(name, theirs.stream().flatMap(Said::parts).toList());
+        return differences(scenario, theirs, ours);
+    }
+
+    private static List<Said> onOwnNode(Scenario scenario, Path home, Tool tool) throws IOException {
+        try (var node = new LoneNode(home, settings(home, scenario)); var members = new LiveMembers(node.address())) {
+            Side side = Side.of(node, home, members);
+            return scenario.steps().stream().map(step -> say(step, side, tool)).toList();
         }
     }
 
@@ -94,23 +109,30 @@ class ToolLinesTest {
                 "group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "200");
     }
 
+    /// Step by step, for tools that work on files.
     private static List<String> differences(Scenario scenario, Side apaches, Side ours) {
-        var differences = new ArrayList<String>();
+        var we = new ArrayList<Said>();
+        var theirs = new ArrayList<Said>();
         for (Step each : scenario.steps()) {
-            Said we = say(each, ours, (words, input) -> OurTool.run(each.script(), words, input));
-            Said theirs = say(each, apaches, (words, input) -> ApacheTool.run(each.script(), words, input));
-            String found = difference(each, theirs, we);
-            if (!found.isEmpty()) differences.add(found);
+            we.add(say(each, ours, OurTool::run));
+            theirs.add(say(each, apaches, ApacheTool::run));
         }
-        return differences;
+        return differences(scenario, theirs, we);
     }
 
-    private static Said say(Step step, Side side, BiFunction<List<String>, String, Said> tool) {
+    private static List<String> differences(Scenario scenario, List<Said> theirs, List<Said> ours) {
+        return IntStream.range(0, ours.size())
+                .mapToObj(at -> difference(scenario.steps().get(at), theirs.get(at), ours.get(at)))
+                .filter(found -> !found.isEmpty()).toList();
+    }
+
+    private static Said say(Step step, Side side, Tool tool) {
         step.writeFiles(side.dir(), side.home());
         step.members().forEach(side.members()::change);
         List<String> words = step.words(side.node(), side.controller(), side.dir(), side.home());
-        Said said = tool.apply(words.subList(1, words.size()), step.input().toString());
-        return new Said(said.exit(), withCodes(normal(said.out(), side)), onOneLine(withCodes(normal(said.err(), side))));
+        Said said = tool.run(step.script(), words.subList(1, words.size()), step.input().toString());
+        return new Said(said.exit(), withCodes(normal(said.out(), side)),
+                onOneLine(withCodes(normal(said.err(), side))));
     }
 
     /// argparse4j says the usage before the complaint, and stretches lines to one width; it breaks them

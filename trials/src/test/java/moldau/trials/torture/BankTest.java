@@ -21,6 +21,7 @@ import moldau.trials.nodes.Member.Make;
 import moldau.trials.torture.Books.Fate;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /// I35, I36, I40 with real processes: ten transactional producers move amounts between fifty accounts over
 /// twenty partitions while the three nodes are killed in turn, and whoever reads committed records finds all
 /// of a transfer or nothing. Two nodes die in every build; `mvn -Pbank` kills twenty.
+@Tag("long")
 class BankTest {
     private static final int PARTITIONS = 20;
     private static final int TELLERS = 10;

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import moldau.trials.nodes.Member;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// directories, under load. Nothing is lost, reordered or refused.
 @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class ReplacementTest {
     private static final int PARTITIONS = 3;
     private static final int BETWEEN = 300;

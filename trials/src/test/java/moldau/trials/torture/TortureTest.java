@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import moldau.trials.nodes.Member.Make;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /// I1, I2, I7 with real processes: nothing acknowledged is lost, nothing is there twice or in another
 /// order, whatever befalls the nodes. A round each in every build; `mvn -Ptorture` runs a hundred.
+@Tag("long")
 class TortureTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;
