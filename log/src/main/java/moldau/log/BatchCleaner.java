@@ -106,7 +106,8 @@ final class BatchCleaner implements AutoCloseable {
         return Head.of(batch, Compression.of(batch.codec()));
     }
 
-    private static ByteBuffer whole(Batch batch) {
+    /// The batch itself, where it lies.
+    static ByteBuffer whole(Batch batch) {
         return batch.buffer().duplicate()
             .limit(batch.position() + batch.size()).position(batch.position());
     }

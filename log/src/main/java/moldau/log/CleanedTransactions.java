@@ -21,9 +21,8 @@ final class CleanedTransactions {
         new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
     /// By producer: the aborted transaction it is in.
     private final Map<Long, AbortedTransaction> aborted = new HashMap<>();
-    /// Producers in it that had data in this walk.
-    private final Set<Long> abortedWithData = new HashSet<>();
-    private final Set<Long> committedWithData = new HashSet<>();
+    /// Producers that had a batch of a transaction in this walk, since their last marker.
+    private final Set<Long> withData = new HashSet<>();
     private final List<AbortedTransaction> kept = new ArrayList<>();
     private final Records records = new Records();
 
@@ -35,29 +34,42 @@ final class CleanedTransactions {
     /// or a marker without data. Batches come in order.
     boolean mayDiscard(Batch batch) {
         if (!batch.hasProducerId()) return false;
+        reach(batch);
+        if (batch.isControl()) return mayDiscardMarker(batch);
+        if (!batch.isTransactional()) return false;
+        // A bare header counts: for an Apache Kafka that copies it, it begins a transaction that only the marker ends.
+        withData.add(batch.producerId());
+        AbortedTransaction in = aborted.get(batch.producerId());
+        return in != null && batch.baseOffset() <= in.lastOffset();
+    }
+
+    /// `batch` stays as it is, and so does the entry of a transaction that it aborts.
+    void keep(Batch batch) {
+        if (!batch.hasProducerId() || !batch.isControl()) return;
+        reach(batch);
+        AbortedTransaction ended = endedBy(batch);
+        if (ended != null) kept.add(ended);
+    }
+
+    private void reach(Batch batch) {
         while (!ahead.isEmpty() && ahead.peek().firstOffset() <= batch.lastOffset()) {
             AbortedTransaction begun = ahead.poll();
             aborted.put(begun.producerId(), begun);
         }
-        if (batch.isControl()) return mayDiscardMarker(batch);
-        if (!batch.isTransactional()) return false;
-        boolean isAborted = aborted.containsKey(batch.producerId());
-        // A bare header, kept for its sequence, is no data.
-        if (batch.recordCount() > 0) {
-            (isAborted ? abortedWithData : committedWithData).add(batch.producerId());
-        }
-        return isAborted;
+    }
+
+    /// @return null if the marker aborts nothing
+    private AbortedTransaction endedBy(Batch marker) {
+        AbortedTransaction in = aborted.get(marker.producerId());
+        return in != null && in.lastOffset() == marker.lastOffset() ? aborted.remove(marker.producerId()) : null;
     }
 
     private boolean mayDiscardMarker(Batch batch) {
-        EndMarker marker = marker(batch);
-        if (marker == null) return batch.recordCount() == 0;
-        if (marker.committed()) return !committedWithData.remove(batch.producerId());
-        AbortedTransaction ended = aborted.remove(batch.producerId());
-        boolean hadData = abortedWithData.remove(batch.producerId());
-        if (ended == null) return true;
+        if (marker(batch) == null) return batch.recordCount() == 0;
+        AbortedTransaction ended = endedBy(batch);
+        boolean hadData = withData.remove(batch.producerId());
         // Readers may be anywhere in what is being replaced: the entry stays as long as there was data.
-        if (hadData) kept.add(ended);
+        if (ended != null && hadData) kept.add(ended);
         return !hadData;
     }
 

@@ -23,6 +23,9 @@ import moldau.wire.batch.Records;
 ///   tombstone
 /// ```
 ///
+/// `upTo` may lie within a segment. What follows it there is not judged: it is taken over as it is, with the entries
+/// of its aborted transactions.
+///
 /// Segments that became small are written into one. Of its last batch the header stays even if no record
 /// does, so that each segment ends where the next begins: a recovery takes a gap there for a loss, and the
 /// topic's policy may be another one by then. Output goes to `.cleaned` files, synced before
@@ -60,9 +63,12 @@ public final class Cleaning {
     /// From the log's first to the last below `upTo`, and what they were when planned.
     final List<Segment> sources;
     private final List<Segment> views;
+    /// Of the log's [Health] when planned: a cut or another name since makes this void.
+    final int revision;
     final List<Group> groups = new ArrayList<>();
     final List<Segment> results = new ArrayList<>();
     private final Disk disk;
+    private final Path directory;
     private final LogSettings settings;
     private final Limits limits;
     private final long firstDirty;
@@ -98,6 +104,8 @@ public final class Cleaning {
     Cleaning(Log log, Workbench own, long firstDirty, long upTo, Limits limits, long nowMs) {
         this.log = log;
         this.disk = own.disk;
+        this.directory = log.directory();
+        this.revision = log.health().revision();
         this.settings = log.settings();
         this.limits = limits;
         this.firstDirty = firstDirty;
@@ -116,7 +124,7 @@ public final class Cleaning {
             views.add(segments.get(i).view(own, -1));
         }
         this.end = segments.get(sources.size()).baseOffset;
-        this.aborted = log.abortedTransactions(segments.first().baseOffset, upTo);
+        this.aborted = log.abortedTransactions(segments.first().baseOffset, end);
         for (Producer producer : log.producers().sorted()) {
             if (producer.hasBatches()) newestOffsets.put(producer.id, producer.lastOffset());
             else markedEpochs.put(producer.id, producer.epoch);
@@ -146,13 +154,15 @@ public final class Cleaning {
         try {
             while (used < bytesMax) {
                 if (newest == null) {
+                    // What an earlier cleaning left would be taken for this one's.
+                    discard();
                     newest = new KeyOffsets((int) Math.min(limits.keysMax(), dirtyRecords()), limits.loadFactor());
                     transactions = new CleanedTransactions(aborted);
                 } else if (!areKeysKnown) {
                     areKeysKnown = !noteNext();
                     if (areKeysKnown) beginRewriting();
                 } else if (!rewriteNext()) {
-                    disk.syncDirectory(log.directory());
+                    disk.syncDirectory(directory);
                     close();
                     return true;
                 }
@@ -182,9 +192,9 @@ public final class Cleaning {
         cleaner.close();
     }
 
-    /// Gives the space of a cleaning that failed back.
+    /// Deletes the output of cleanings that were not ended.
     private void discard() {
-        for (Path path : disk.list(log.directory())) {
+        for (Path path : disk.list(directory)) {
             if (path.name().endsWith(SegmentFiles.CLEANED)) disk.delete(path);
         }
     }
@@ -268,7 +278,7 @@ public final class Cleaning {
 
     private void begin() {
         first = at;
-        result = new Segment(log.directory(), SegmentFiles.CLEANED, views.get(at).baseOffset, true, nowMs);
+        result = new Segment(directory, SegmentFiles.CLEANED, views.get(at).baseOffset, true, nowMs);
         result.create(bench);
     }
 
@@ -284,12 +294,23 @@ public final class Cleaning {
         used += batch.size();
         // What is written anew gets a checksum that is right.
         if (!batch.isIntact()) throw rotten(view, scan.position());
-        boolean discard = transactions.mayDiscard(batch);
-        boolean last = batch.nextOffset() == upTo;
-        boolean keepEmpty = last || isNewestOfProducer(batch);
-        ByteBuffer bytes = cleaner.clean(batch, newest, discard, keepEmpty);
+        ByteBuffer bytes = batch.lastOffset() < upTo ? cleaned(batch) : untouched(batch);
         tail = bytes == null ? cleaner.emptyRange(batch) : null;
         if (bytes != null) append(kept.wrap(bytes), bytes);
+    }
+
+    /// @return null if nothing of it stays
+    private ByteBuffer cleaned(Batch batch) {
+        boolean discard = transactions.mayDiscard(batch);
+        boolean last = batch.nextOffset() == upTo;
+        return cleaner.clean(batch, newest, discard, last || isNewestOfProducer(batch));
+    }
+
+    /// Its keys are not in the table, so a tombstone's older values stay and it must not age; its transaction may be
+    /// open still.
+    private ByteBuffer untouched(Batch batch) {
+        transactions.keep(batch);
+        return BatchCleaner.whole(batch);
     }
 
     private void endView(Segment view) {

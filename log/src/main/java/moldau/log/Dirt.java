@@ -2,8 +2,9 @@ package moldau.log;
 
 /// Whether a log is to be compacted now, and how far (KIP-58, KIP-354).
 ///
-/// Never compacted are the active segment, what is at or above the last stable offset, and segments
-/// with records younger than `min.compaction.lag.ms`.
+/// Never compacted are the active segment, what is at or above the last stable offset, segments with records
+/// younger than `min.compaction.lag.ms`, and segments that are not wholly below the high watermark: a follower may
+/// have to cut those, and then finds out from their batches which transactions are open.
 ///
 /// @param from what is below was compacted before
 /// @param upTo how far it may be compacted now
@@ -25,7 +26,7 @@ record Dirt(long from, long upTo, double ratio) {
             boolean isDirty = segments.endOf(i, log.endOffset()) > from;
             boolean tooYoung = compaction.lagMsMin() > 0 && isDirty
                 && segment.newestMs(bench) > nowMs - compaction.lagMsMin();
-            if (tooYoung) {
+            if (tooYoung || segments.endOf(i, log.endOffset()) > log.highWatermark()) {
                 upTo = segment.baseOffset;
                 break;
             }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
-import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 
@@ -189,10 +188,11 @@ public final class Log {
         return highWatermark;
     }
 
-    /// First offset that readers of committed data may not see (KIP-98).
+    /// First offset that readers of committed data may not see (KIP-98). Never before the start, which
+    /// retention and DeleteRecords move past the beginning of an open transaction.
     public long lastStableOffset() {
         if (!producers.isAny()) return highWatermark;
-        return Math.min(highWatermark, producers.all().transactions.firstUnstable());
+        return Math.clamp(producers.all().transactions.firstUnstable(), startOffset, highWatermark);
     }
 
     /// All below is on the platter. Moved by [#flushed].
@@ -391,6 +391,11 @@ public final class Log {
     /// that come again. Of this log only, not of another of its name.
     public long cleanEnd() {
         return cleanEnd;
+    }
+
+    /// Of an empty copy: all that it gets from now on is clean up to where `original` is now.
+    void cleanAs(Log original) {
+        cleanEnd = original.cleanEnd;
     }
 
     /// From `cleaner-offset-checkpoint`, or from a log that this one is a copy of.

@@ -145,8 +145,9 @@ public final class Producers {
         int lastSequence = batch.baseSequence() < 0 ? Producer.NONE : batch.lastSequence();
         producer.add(lastSequence, batch.lastOffset(), batch.lastOffsetDelta(),
             batch.maxTimestamp());
-        if (batch.isTransactional() && producer.transactionStart < 0) opened(producer,
-            batch.baseOffset());
+        // A bare header is what compaction left of a transaction that has ended; its marker may be gone.
+        boolean begins = batch.isTransactional() && batch.recordCount() > 0 && producer.transactionStart < 0;
+        if (begins) opened(producer, batch.baseOffset());
         return null;
     }
 

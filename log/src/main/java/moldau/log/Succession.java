@@ -2,7 +2,6 @@ package moldau.log;
 
 import moldau.base.Disk;
 import moldau.base.Path;
-import moldau.wire.Uuid;
 
 /// A copy of a log in another log directory, until it takes the log's place (KIP-113).
 ///
@@ -22,8 +21,10 @@ public final class Succession {
     ///
     /// @param directory from [LogName#future]
     public static Log create(Disk disk, Path directory, Log original, long nowMs) {
-        return Creation.make(disk, original.partition(), directory, original.topicId(),
+        Log copy = Creation.make(disk, original.partition(), directory, original.topicId(),
             original.settings(), nowMs);
+        copy.cleanAs(original);
+        return copy;
     }
 
     /// Opens a copy that an earlier life began. Every batch is read and checked: nothing tells how
@@ -60,7 +61,8 @@ public final class Succession {
         assert copy.endOffset() == original.endOffset() : copy.endOffset();
         copy.epochs.become(original.epochs);
         copy.knownProducers().are(original.producers());
-        copy.cleanEnd(original.cleanEnd());
+        // What was copied before a cleaning of the original is as dirty as it was.
+        copy.cleanEnd(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);
     }
 }

@@ -56,18 +56,18 @@ final class Swaps {
         disk.syncDirectory(directory);
     }
 
-    /// Ends `cleaning` on the loop of its log, group by group. Segments that were not there any
-    /// more, or that a truncation made the active one, make it void.
+    /// Ends `cleaning` on the loop of its log, group by group. It is void if one of its segments is not
+    /// there any more, or the log was cut or renamed meanwhile.
     ///
     /// @param retired receives the files out of use
     /// @return whether the log was cleaned
     static boolean carryOut(Cleaning cleaning, Workbench bench, List<Path> retired) {
         Segments segments = cleaning.log.segments;
         int end = cleaning.sources.size();
-        boolean stands = end < segments.count();
+        boolean stands = cleaning.revision == cleaning.log.health().revision() && end < segments.count();
         for (int i = 0; stands && i < end; i++) stands = segments.get(i) == cleaning.sources.get(i);
         if (!stands) {
-            for (Segment result : cleaning.results) addFiles(bench.disk, result, retired);
+            for (Segment result : cleaning.results) retire(bench.disk, result, retired);
             return false;
         }
         // From the lowest base up, one after the other: so no `.cleaned` file lies below a `.swap`.
@@ -81,6 +81,7 @@ final class Swaps {
     /// Puts `result` in the place of `count` segments from index `first` on.
     private static void replace(
             Log log, int first, int count, Segment result, Workbench bench, List<Path> retired) {
+        assert bench.disk.exists(result.log.path) : result.log.path + " is gone, and is to replace segments";
         rename(bench.disk, result, SegmentFiles.CLEANED, SegmentFiles.SWAP);
         for (int i = first; i < first + count; i++) {
             Segment source = log.segments.get(i);
@@ -104,9 +105,13 @@ final class Swaps {
         }
     }
 
-    private static void addFiles(Disk disk, Segment result, List<Path> retired) {
+    /// Under other names: they are deleted later, when the next cleaning may be writing files of theirs.
+    private static void retire(Disk disk, Segment result, List<Path> retired) {
         for (String suffix : SegmentFiles.ALL) {
-            if (disk.exists(result.path(suffix))) retired.add(result.path(suffix));
+            if (!disk.exists(result.path(suffix))) continue;
+            Path renamed = SegmentFiles.path(result.directory, result.baseOffset, suffix + SegmentFiles.DELETED);
+            disk.rename(result.path(suffix), renamed);
+            retired.add(renamed);
         }
     }
 

@@ -197,7 +197,7 @@ final class CleaningTest {
         append(log, batch(Head.DEFAULT.withProducer(7, (short) 0, 0).withTransactional(true),
             "a=aborted"));
         put("a=1");
-        log.appendAsLeader(Written.marker(false, 7, 0), 0, Origin.COORDINATOR, NOW);
+        log.appendAsLeader(Written.marker(false, 7, 1), 0, Origin.COORDINATOR, NOW);
         log.write();
         put("z=1");
         roll();

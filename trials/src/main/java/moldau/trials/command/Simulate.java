@@ -19,7 +19,8 @@ import moldau.trials.simulation.Trace;
 ///   swarm --seeds N | --hours H [--from S]   fresh seeds; a JSON line for each failure, shrunk
 ///         [--broken N] [--shrink no]         ends after so many failures; leaves them as they are
 ///   swarm --only SEED,SEED                   these
-///   all: --shape single|brokers|quorum|changing|voting|tended   which cluster; else the seed draws it
+///   all: --shape single|brokers|quorum|changing|voting|tended|transacting
+///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
 /// ```
@@ -72,6 +73,7 @@ public final class Simulate {
             case "changing" -> Profile.Shape.CHANGING;
             case "voting" -> Profile.Shape.VOTING;
             case "tended" -> Profile.Shape.tended(seed);
+            case "transacting" -> Profile.Shape.transacting(seed);
             default -> throw new IllegalArgumentException("no shape " + options.text("shape", ""));
         };
         Plan plan = without(Plan.of(seed, Profile.drawn(seed, shape)));

@@ -120,7 +120,12 @@ final class Cluster {
             settings.put("moldau.scrub.interval.ms", SCRUB_MS);
             settings.put("moldau.scrub.bytes.per.second", SCRUB_BYTES_PER_SECOND);
         }
-        if (shape.isTended()) settings.putAll(UPKEEP);
+        if (shape.isTended() || shape.isTransacting()) settings.putAll(UPKEEP);
+        if (shape.isTransacting()) {
+            settings.put("transaction.state.log.num.partitions", "2");
+            settings.put("transaction.state.log.replication.factor", "" + storage.replicas());
+            settings.put("transaction.state.log.min.isr", "" + storage.inSyncMin());
+        }
         profile.tempo(seed).into(settings);
         return settings;
     }

@@ -129,11 +129,17 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
 
     /// What operators do to the topic they tend, numbered so that no other changes its number.
     static List<Fault> tendings(long seed, Profile profile, long untilNanos) {
-        if (!profile.shape().isTended()) return List.of();
+        if (!profile.shape().isTended() && !profile.shape().isTransacting()) return List.of();
+        List<FaultKind> all = profile.shape().isTended() ? FaultKind.TENDING : AccountsOperator.KINDS;
         var chance = new Chance(seed, "tendings", 0);
         var kinds = new ArrayList<FaultKind>();
-        for (FaultKind each : FaultKind.TENDING) if (chance.below(4) > 0) kinds.add(each);
+        for (FaultKind each : all) if (chance.below(4) > 0) kinds.add(each);
         return drawn(seed, "tending", TENDING_FROM, kinds, 200 << chance.below(4), profile.troubles(), untilNanos);
+    }
+
+    /// Whether it is one of [#tendings].
+    boolean isTending() {
+        return number >= TENDING_FROM;
     }
 
     static boolean isConfigured(long seed) {

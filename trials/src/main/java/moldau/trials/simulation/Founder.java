@@ -3,13 +3,10 @@ package moldau.trials.simulation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import moldau.base.Loop;
-import moldau.base.settings.Settings;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
-import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
@@ -37,16 +34,13 @@ final class Founder implements Resident {
     }
 
     boolean isDone() {
-        return made.size() == stage.profile().storage().topics();
+        return made.size() == request().topics().size();
     }
 
     @Override
     public void start() {
         world = host.boot(1);
-        var texts = Map.of("bootstrap.servers", stage.bootstrap(),
-                "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs());
-        var settings = Settings.parse(AdminSettings.TABLE, texts).orThrow();
-        links = Links.of(world, settings, 60_000);
+        links = stage.links(world);
         links.loop().insist(this::ask);
     }
 
@@ -68,6 +62,7 @@ final class Founder implements Resident {
                     .withReplicationFactor((short) storage.replicas())
                     .withConfigs(configs));
         }
+        if (stage.profile().shape().isTransacting()) topics.add(Accounts.wish(stage));
         return CreateTopicsRequest.DEFAULT.withTopics(topics)
                 .withTimeoutMs(stage.profile().load().requestTimeoutMs());
     }

@@ -101,6 +101,7 @@ final class Harm {
     }
 
     private boolean change(Fault fault) {
+        if (operators.accounts() != null && fault.isTending()) return operators.accountsOperator().happen(fault);
         switch (fault.kind()) {
             case RECREATE -> {
                 return operators.fleeting().renew();

@@ -2,14 +2,11 @@ package moldau.trials.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import moldau.base.Endpoint;
-import moldau.base.settings.Settings;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.client.TopicPartition;
-import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.replication.raft.Voter;
 import moldau.state.cluster.ConfigResource;
@@ -54,9 +51,7 @@ final class Operator {
 
     void start() {
         SimWorld world = host.boot(1);
-        var texts = Map.of("bootstrap.servers", stage.bootstrap(),
-                "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs());
-        links = Links.of(world, Settings.parse(AdminSettings.TABLE, texts).orThrow(), 60_000);
+        links = stage.links(world);
     }
 
     /// A partition is to have other replicas, as many as it has; or what was asked before is called off.

@@ -14,20 +14,25 @@ import moldau.wire.Uuid;
 /// @param tended null where nobody tends anything
 /// @param steward of what is tended
 /// @param inspector looks on there
+/// @param accounts null where nobody writes in transactions
 record Operators(
-        Operator operator, Fleeting fleeting, Tended tended, Steward steward, Inspector inspector) {
+        Operator operator, Fleeting fleeting, Tended tended, Steward steward, Inspector inspector, Accounts accounts,
+        AccountsOperator accountsOperator) {
 
     static Operators of(Stage stage, Cluster cluster, ReplicaLedger replicas) {
         Profile.Shape shape = stage.profile().shape();
         Tended tended = shape.isTended() ? new Tended(stage, cluster, replicas) : null;
+        Accounts accounts = shape.isTransacting() ? new Accounts(stage, cluster) : null;
         return new Operators(stage.plan().hasOperator() ? new Operator(stage, cluster) : null,
                 shape.isChanging() ? new Fleeting(stage, cluster) : null,
                 tended, tended == null ? null : new Steward(stage, cluster, tended),
-                tended == null ? null : new Inspector(stage));
+                tended == null ? null : new Inspector(stage),
+                accounts, accounts == null ? null : new AccountsOperator(stage, cluster, accounts));
     }
 
     void start() {
         if (operator != null) operator.start();
+        if (accounts != null) accountsOperator.start();
         if (steward == null) return;
         steward.start();
         inspector.start();
@@ -37,6 +42,7 @@ record Operators(
     void quiet() {
         if (fleeting != null) fleeting.quiet();
         if (tended != null) tended.quiet();
+        if (accounts != null) accounts.quiet();
     }
 
     /// Looks at what is new in the metadata.
@@ -68,6 +74,7 @@ record Operators(
     /// What keeps their topics from being settled; empty if nothing does.
     String whatIsMissing() {
         String missing = fleeting == null ? "" : fleeting.whatIsMissing();
+        if (missing.isEmpty() && accounts != null) missing = accounts.whatIsMissing();
         return missing.isEmpty() && tended != null ? tended.whatIsMissing() : missing;
     }
 }

@@ -19,7 +19,9 @@ public record Profile(
     ///     brokers too if `combined`
     /// @param disks of each machine, a log directory on each
     /// @param isTended whether operators delete records of a topic, and change how it is kept, see [Tended]
-    public record Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended) {
+    /// @param isTransacting whether a topic is written in transactions, see [Accounts]
+    public record Shape(
+            int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting) {
         /// One node that is everything.
         public static final Shape SINGLE = new Shape(1, 1, true, 1, false);
         /// One controller, three brokers.
@@ -37,6 +39,11 @@ public record Profile(
         private static final int TENDED_ONE_IN = 6;
         private static final int VOTERS_AT_FIRST = 3;
 
+        /// One without transactions.
+        public Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended) {
+            this(controllers, brokers, combined, disks, isTended, false);
+        }
+
         public static Shape drawn(long seed) {
             if (new Chance(seed, "tended clusters", 0).below(TENDED_ONE_IN) == 0) return tended(seed);
             if (new Chance(seed, "changing shape", 0).below(8) == 0) return CHANGING;
@@ -53,6 +60,12 @@ public record Profile(
         public static Shape tended(long seed) {
             Shape of = TENDED.get(new Chance(seed, "tended", 0).below(TENDED.size()));
             return new Shape(of.controllers, of.brokers, of.combined, of.disks, true);
+        }
+
+        /// One of those clusters that have [Accounts]. No seed draws it by itself, so that each stays the run it is.
+        public static Shape transacting(long seed) {
+            Shape of = TENDED.get(new Chance(seed, "transacting", 0).below(TENDED.size()));
+            return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true);
         }
 
         /// Whether topics, replicas and disks come and go.

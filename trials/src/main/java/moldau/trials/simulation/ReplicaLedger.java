@@ -119,7 +119,7 @@ final class ReplicaLedger implements Witness {
     }
 
     private static boolean isCompacted(TopicPartition name) {
-        return name.topic().equals(Tended.NAME);
+        return name.topic().equals(Tended.NAME) || name.topic().equals(Accounts.NAME);
     }
 
     private Platter platter(int id, LogId log, TopicPartition name, boolean settled) {

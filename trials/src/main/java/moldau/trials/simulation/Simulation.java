@@ -63,6 +63,7 @@ public final class Simulation {
         for (int i = 1; i <= profile.load().members(); i++) residents.add(new Member(stage, i));
         this.replicas = new ReplicaLedger(stage, cluster, this::excuses);
         this.operators = Operators.of(stage, cluster, replicas);
+        if (operators.accounts() != null) residents.addAll(operators.accounts().clients());
         this.harm = new Harm(stage, cluster, residents, operators);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
@@ -74,6 +75,7 @@ public final class Simulation {
                 quorum.saw(what, subject, a, b);
                 replicas.saw(what, subject, a, b);
                 images.saw(what, subject, a, b);
+                if (operators.accounts() != null) operators.accounts().saw(what, subject, a, b);
                 operators.look();
                 harm.ambush().saw(what, subject, a, b);
             }
@@ -259,6 +261,7 @@ public final class Simulation {
     }
 
     private void audit() {
+        if (operators.accounts() != null) operators.accounts().audit();
         ClusterImage image = cluster.image();
         for (TopicPartition each : stage.partitions()) audit(image.topic(each.topic()), each, each);
         for (TopicImage topic : operators.topics(image)) {

@@ -2,8 +2,13 @@ package moldau.trials.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import moldau.base.World;
+import moldau.base.settings.Settings;
 import moldau.base.sim.Universe;
 import moldau.client.TopicPartition;
+import moldau.client.config.AdminSettings;
+import moldau.client.net.Links;
 
 /// What all who act in one run share: the universe, what is promised, and where to find the cluster.
 ///
@@ -23,6 +28,13 @@ record Stage(
     /// For who looks at the run.
     void says(String what) {
         if (trace != Trace.NONE) trace.says(universe.nowNanos(), what);
+    }
+
+    /// Connections for who speaks the protocol itself.
+    Links links(World world) {
+        var texts = Map.of("bootstrap.servers", bootstrap,
+                "request.timeout.ms", "" + profile().load().requestTimeoutMs());
+        return Links.of(world, Settings.parse(AdminSettings.TABLE, texts).orThrow(), 60_000);
     }
 
     Profile profile() {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.base.settings.Settings;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
@@ -19,7 +18,6 @@ import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -83,9 +81,7 @@ final class Tended {
         unheard = 0;
         producer = null;
         consumer = null;
-        var texts = Map.of("bootstrap.servers", stage.bootstrap(),
-                "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs());
-        links = Links.of(world, Settings.parse(AdminSettings.TABLE, texts).orThrow(), 60_000);
+        links = stage.links(world);
         rebirth = new Rebirth(stage, cluster, links, chance, TopicTunings.wish(NAME, stage.profile(), chance), id);
         world.loops().data(0).insist(this::turn);
         return true;
