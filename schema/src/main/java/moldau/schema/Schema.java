@@ -36,6 +36,8 @@ public final class Schema {
             case "generate" -> {
                 Format.check(texts(definitions));
                 Map<String, String> classes = classes(parse(texts(definitions)));
+                String errors = Files.readString(definitions.resolve(ErrorsWriter.FILE));
+                classes.put(ErrorsWriter.CLASS, new ErrorsWriter(errors).java());
                 save(Path.of(args[2]), classes);
                 deleteOthers(Path.of(args[2]), classes);
             }
