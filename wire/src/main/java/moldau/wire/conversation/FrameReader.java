@@ -113,43 +113,42 @@ public final class FrameReader {
     private void handKept() {
         ByteBuffer mine = kept;
         mine.flip();
-        boolean more = handAll(mine);
+        handAll(mine);
         if (closed || !mine.hasRemaining()) {
             drop();
-        } else if (more || mine.position() > 0) {
-            mine.compact();
-            limitToFrame();
-        } else {
-            mine.position(mine.limit()).limit(mine.capacity());
+            return;
         }
+        // Compacting from 0 copies all that came onto itself: for each read of a large frame again.
+        if (mine.position() > 0) mine.compact();
+        else mine.position(mine.limit());
+        limitToFrame();
     }
 
     /// Whatever happens, those who borrowed are told before the bytes go: a bad frame must not spoil
     /// the good ones that came before it.
-    private boolean handAll(ByteBuffer from) {
+    private void handAll(ByteBuffer from) {
         handing = true;
         try {
-            return hand(from);
+            hand(from);
         } finally {
             sink.borrowEnds();
             handing = false;
         }
     }
 
-    /// @return false if the sink wants no more
-    private boolean hand(ByteBuffer from) {
+    /// Hands whole frames on as long as the sink takes them.
+    private void hand(ByteBuffer from) {
         while (!closed && from.remaining() >= SIZE_BYTES) {
             int size = checkedSize(from.getInt(from.position()));
-            if (from.remaining() - SIZE_BYTES < size) return true;
+            if (from.remaining() - SIZE_BYTES < size) return;
             int start = from.position();
             int limit = from.limit();
             int end = start + SIZE_BYTES + size;
             boolean taken = sink.frame(from.limit(end).position(start + SIZE_BYTES));
             from.limit(limit).position(taken ? end : start);
-            if (!taken) return false;
+            if (!taken) return;
             trustedBytes = Math.max(trustedBytes, Math.min(end - start, TRUSTED_BYTES_MAX));
         }
-        return true;
     }
 
     private int checkedSize(int size) {

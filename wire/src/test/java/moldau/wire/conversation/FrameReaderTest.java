@@ -15,6 +15,7 @@ import moldau.base.fault.Malformed;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class FrameReaderTest {
     private static final int MIB = 1024 * 1024;
@@ -40,6 +41,33 @@ class FrameReaderTest {
             @Override
             public void borrowEnds() {}
         });
+    }
+
+    /// Moving what came for each piece would copy terabytes here.
+    @Test
+    @Timeout(60)
+    void aLargeFrameInSmallPiecesIsNotMovedForEach() {
+        int size = 32 * MIB;
+        var sizes = new ArrayList<Integer>();
+        var reader = new FrameReader(new Buffers(new Here(), new Buffers.Budget(4L * size), 0), size,
+                new FrameReader.Sink() {
+                    @Override
+                    public boolean frame(ByteBuffer frame) {
+                        return sizes.add(frame.remaining());
+                    }
+
+                    @Override
+                    public void borrowEnds() {}
+                });
+
+        reader.bytes(ByteBuffer.allocateDirect(FrameReader.SIZE_BYTES).putInt(0, size));
+        while (sizes.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            assertTrue(reader.makeRoom());
+            ByteBuffer into = reader.readInto();
+            reader.bytes(into.position(into.position() + Math.min(64, into.remaining())));
+        }
+
+        assertEquals(List.of(size), sizes);
     }
 
     @Test
