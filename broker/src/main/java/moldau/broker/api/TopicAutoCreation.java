@@ -9,6 +9,7 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupCoordinatorSettings;
+import moldau.broker.config.TopicSettings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -53,18 +54,20 @@ public final class TopicAutoCreation implements AutoCreation {
             case CoordinatorTopics.OFFSETS -> internal(name,
                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_NUM_PARTITIONS),
                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR),
-                    List.of(config("cleanup.policy", "compact"), config("compression.type", "producer"),
-                            config("segment.bytes",
+                    List.of(config(TopicSettings.CLEANUP_POLICY.key(), "compact"),
+                            config(TopicSettings.COMPRESSION_TYPE.key(), "producer"),
+                            config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_SEGMENT_BYTES))));
             case CoordinatorTopics.TRANSACTIONS -> internal(name,
                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
-                    List.of(config("cleanup.policy", "compact"), config("compression.type", "uncompressed"),
-                            config("min.insync.replicas",
+                    List.of(config(TopicSettings.CLEANUP_POLICY.key(), "compact"),
+                            config(TopicSettings.COMPRESSION_TYPE.key(), "uncompressed"),
+                            config(TopicSettings.MIN_INSYNC_REPLICAS.key(),
                                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR)),
-                            config("segment.bytes",
+                            config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
-                            config("unclean.leader.election.enable", false)));
+                            config(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE.key(), false)));
             default -> CreateTopicsRequest.Topic.DEFAULT
                     .withName(name)
                     .withNumPartitions(given(BrokerSettings.NUM_PARTITIONS))

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.base.settings.UpdateMode;
@@ -18,11 +19,13 @@ import moldau.wire.Errors;
 /// let in: they may belong to a plug-in.
 final class BrokerChecks {
     /// Stores of keys and certificates belong to one listener each.
-    private static final Set<String> STORES = Set.of(
-            "ssl.key.password", "ssl.keystore.certificate.chain", "ssl.keystore.key",
-            "ssl.keystore.location", "ssl.keystore.password", "ssl.keystore.type",
-            "ssl.truststore.certificates", "ssl.truststore.location", "ssl.truststore.password",
-            "ssl.truststore.type");
+    private static final Set<String> STORES = Stream.of(
+            SecuritySettings.SSL_KEY_PASSWORD, SecuritySettings.SSL_KEYSTORE_CERTIFICATE_CHAIN,
+            SecuritySettings.SSL_KEYSTORE_KEY, SecuritySettings.SSL_KEYSTORE_LOCATION,
+            SecuritySettings.SSL_KEYSTORE_PASSWORD, SecuritySettings.SSL_KEYSTORE_TYPE,
+            SecuritySettings.SSL_TRUSTSTORE_CERTIFICATES, SecuritySettings.SSL_TRUSTSTORE_LOCATION,
+            SecuritySettings.SSL_TRUSTSTORE_PASSWORD, SecuritySettings.SSL_TRUSTSTORE_TYPE)
+            .map(Setting::key).collect(Collectors.toUnmodifiableSet());
 
     private static final List<Setting<Integer>> THREADS = List.of(
             BrokerSettings.NUM_IO_THREADS, BrokerSettings.NUM_NETWORK_THREADS,
@@ -31,7 +34,8 @@ final class BrokerChecks {
 
     /// What a listener may have of its own while all brokers are meant.
     private static final Set<String> FOR_LISTENERS_OF_ALL = Set.of(
-            "max.connections", "max.connection.creation.rate", "num.network.threads");
+            BrokerSettings.MAX_CONNECTIONS.key(), BrokerSettings.MAX_CONNECTION_CREATION_RATE.key(),
+            BrokerSettings.NUM_NETWORK_THREADS.key());
 
     /// What a listener that is open may be told.
     private static final Set<String> FREE =
@@ -134,13 +138,15 @@ final class BrokerChecks {
         long localMs = after.get(BrokerLogSettings.LOG_LOCAL_RETENTION_MS);
         long keptMs = TopicDefaults.retentionMs(after);
         if (keptMs != -1 && localMs > keptMs) {
-            return tooMuch("log.local.retention.ms", localMs, "log.retention.ms", keptMs);
+            return tooMuch(BrokerLogSettings.LOG_LOCAL_RETENTION_MS.key(), localMs,
+                    BrokerLogSettings.LOG_RETENTION_MS.key(), keptMs);
         }
         long localBytes = after.get(BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES);
         long keptBytes = after.get(BrokerLogSettings.LOG_RETENTION_BYTES);
         if (keptBytes > -1 && localBytes > keptBytes) {
             return tooMuch(
-                    "log.local.retention.bytes", localBytes, "log.retention.bytes", keptBytes);
+                    BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES.key(), localBytes,
+                    BrokerLogSettings.LOG_RETENTION_BYTES.key(), keptBytes);
         }
         return "";
     }

@@ -18,10 +18,12 @@ import moldau.broker.config.ConfigEntry.Synonym;
 public final class ConfigLayers {
     /// Settings with one meaning in several units or places, the finest first.
     private static final List<List<String>> CHAINS = List.of(
-            List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours"),
-            List.of("log.roll.ms", "log.roll.hours"),
-            List.of("log.roll.jitter.ms", "log.roll.jitter.hours"),
-            List.of("log.flush.interval.ms", "log.flush.scheduler.interval.ms"));
+            List.of(BrokerLogSettings.LOG_RETENTION_MS.key(), BrokerLogSettings.LOG_RETENTION_MINUTES.key(),
+                    BrokerLogSettings.LOG_RETENTION_HOURS.key()),
+            List.of(BrokerLogSettings.LOG_ROLL_MS.key(), BrokerLogSettings.LOG_ROLL_HOURS.key()),
+            List.of(BrokerLogSettings.LOG_ROLL_JITTER_MS.key(), BrokerLogSettings.LOG_ROLL_JITTER_HOURS.key()),
+            List.of(BrokerLogSettings.LOG_FLUSH_INTERVAL_MS.key(),
+                    BrokerLogSettings.LOG_FLUSH_SCHEDULER_INTERVAL_MS.key()));
     private static final Map<String, List<String>> CHAIN_OF = chains();
     private static final Pattern FOR_LISTENER =
             Pattern.compile("listener\\.name\\.[^.]*\\.(?:[^.]*\\.(?=sasl\\.))?(.*)");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import moldau.base.settings.SecuritySettings;
 
 /// Settings from environment variables, as the images of Apache Kafka and Bitnami take them:
 /// `KAFKA_` (or `KAFKA_CFG_`) and the key in capitals with `.` as `_`, `_` as `__`, `-` as `___`.
@@ -26,8 +27,8 @@ public final class EnvironmentSettings {
 
     /// Files below the mount of secrets, and the settings they stand for.
     private static final Map<String, String> SECRET_FILES = Map.of(
-            "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location",
-            "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location");
+            "KAFKA_SSL_KEYSTORE_FILENAME", SecuritySettings.SSL_KEYSTORE_LOCATION.key(),
+            "KAFKA_SSL_TRUSTSTORE_FILENAME", SecuritySettings.SSL_TRUSTSTORE_LOCATION.key());
 
     private EnvironmentSettings() {}
 
@@ -46,8 +47,8 @@ public final class EnvironmentSettings {
                 texts.put(key(name), variable.getValue());
             }
         }
-        String advertised = texts.get("advertised.listeners");
-        if (advertised != null) texts.putIfAbsent("listeners", onAllInterfaces(advertised));
+        String advertised = texts.get(BrokerSettings.ADVERTISED_LISTENERS.key());
+        if (advertised != null) texts.putIfAbsent(BrokerSettings.LISTENERS.key(), onAllInterfaces(advertised));
         return new TreeMap<>(texts);
     }
 

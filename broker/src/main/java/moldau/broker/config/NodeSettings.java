@@ -84,25 +84,25 @@ public record NodeSettings(
 
     /// As Kafka's own sample file for one node, where they have the same purpose.
     static final Map<String, String> DEVELOPMENT = Map.ofEntries(
-            Map.entry("node.id", "1"),
-            Map.entry("process.roles", "broker,controller"),
-            Map.entry("listeners", "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093"),
-            Map.entry("controller.listener.names", "CONTROLLER"),
-            Map.entry("controller.quorum.bootstrap.servers", "127.0.0.1:9093"),
-            Map.entry("controller.quorum.fetch.timeout.ms", "1000"),
-            Map.entry("controller.quorum.election.timeout.ms", "500"),
-            Map.entry("controller.quorum.request.timeout.ms", "1000"),
-            Map.entry("broker.session.timeout.ms", "1000"),
-            Map.entry("broker.heartbeat.interval.ms", "200"),
-            Map.entry("log.dirs", "moldau-data"),
-            Map.entry("moldau.durability", "fsync"),
-            Map.entry("auto.create.topics.enable", "false"),
-            Map.entry("group.initial.rebalance.delay.ms", "0"),
-            Map.entry("offsets.topic.replication.factor", "1"),
-            Map.entry("transaction.state.log.replication.factor", "1"),
-            Map.entry("transaction.state.log.min.isr", "1"),
-            Map.entry("share.coordinator.state.topic.replication.factor", "1"),
-            Map.entry("share.coordinator.state.topic.min.isr", "1"));
+            Map.entry(BrokerSettings.NODE_ID.key(), "1"),
+            Map.entry(BrokerSettings.PROCESS_ROLES.key(), "broker,controller"),
+            Map.entry(BrokerSettings.LISTENERS.key(), "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093"),
+            Map.entry(BrokerSettings.CONTROLLER_LISTENER_NAMES.key(), "CONTROLLER"),
+            Map.entry(QuorumSettings.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS.key(), "127.0.0.1:9093"),
+            Map.entry(QuorumSettings.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS.key(), "1000"),
+            Map.entry(QuorumSettings.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS.key(), "500"),
+            Map.entry(QuorumSettings.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS.key(), "1000"),
+            Map.entry(QuorumSettings.BROKER_SESSION_TIMEOUT_MS.key(), "1000"),
+            Map.entry(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS.key(), "200"),
+            Map.entry(BrokerSettings.LOG_DIRS.key(), "moldau-data"),
+            Map.entry(BrokerSettings.MOLDAU_DURABILITY.key(), "fsync"),
+            Map.entry(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE.key(), "false"),
+            Map.entry(GroupCoordinatorSettings.GROUP_INITIAL_REBALANCE_DELAY_MS.key(), "0"),
+            Map.entry(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR.key(), "1"),
+            Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR.key(), "1"),
+            Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR.key(), "1"),
+            Map.entry(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR.key(), "1"),
+            Map.entry(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR.key(), "1"));
 
     public int nodeId() {
         return settings.get(BrokerSettings.NODE_ID);
@@ -110,12 +110,12 @@ public record NodeSettings(
 
     /// `broker.id` and `node.id` are one setting with two names.
     private static void alignIds(Map<String, String> texts, List<String> complaints) {
-        String node = texts.get("node.id");
-        String broker = texts.get("broker.id");
+        String node = texts.get(BrokerSettings.NODE_ID.key());
+        String broker = texts.get(BrokerSettings.BROKER_ID.key());
         if (node == null && broker != null) {
-            texts.put("node.id", broker);
+            texts.put(BrokerSettings.NODE_ID.key(), broker);
         } else if (node != null && broker == null) {
-            texts.put("broker.id", node);
+            texts.put(BrokerSettings.BROKER_ID.key(), node);
         } else if (node != null && !node.trim().equals(broker.trim())) {
             complaints.add("You must set `node.id` to the same value as `broker.id`.");
         }

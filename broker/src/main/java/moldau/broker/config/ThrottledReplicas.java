@@ -11,7 +11,7 @@ enum ThrottledReplicas implements Limit {
 
     private static final Pattern PAIR = Pattern.compile("\\d+:\\d+");
 
-    private final String key;
+    final String key;
 
     ThrottledReplicas(String key) {
         this.key = key;

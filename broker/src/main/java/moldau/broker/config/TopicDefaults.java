@@ -13,40 +13,46 @@ public final class TopicDefaults {
 
     /// Broker's key by topic's key; a topic's setting without one has only its own default.
     private static final Map<String, String> SYNONYMS = Map.ofEntries(
-            Map.entry("cleanup.policy", "log.cleanup.policy"),
-            Map.entry("compression.gzip.level", "compression.gzip.level"),
-            Map.entry("compression.lz4.level", "compression.lz4.level"),
-            Map.entry("compression.type", "compression.type"),
-            Map.entry("compression.zstd.level", "compression.zstd.level"),
-            Map.entry("delete.retention.ms", "log.cleaner.delete.retention.ms"),
-            Map.entry("file.delete.delay.ms", "log.segment.delete.delay.ms"),
-            Map.entry("flush.messages", "log.flush.interval.messages"),
-            Map.entry("flush.ms", "log.flush.interval.ms"),
-            Map.entry("index.interval.bytes", "log.index.interval.bytes"),
-            Map.entry("local.retention.bytes", "log.local.retention.bytes"),
-            Map.entry("local.retention.ms", "log.local.retention.ms"),
-            Map.entry("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"),
-            Map.entry("max.decompressed.message.bytes", "max.decompressed.message.bytes"),
-            Map.entry("max.message.bytes", "message.max.bytes"),
-            Map.entry("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms"),
-            Map.entry("message.timestamp.before.max.ms", "log.message.timestamp.before.max.ms"),
-            Map.entry("message.timestamp.type", "log.message.timestamp.type"),
-            Map.entry("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"),
-            Map.entry("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"),
-            Map.entry("min.insync.replicas", "min.insync.replicas"),
-            Map.entry("moldau.durability", "moldau.durability"),
-            Map.entry("preallocate", "log.preallocate"),
-            Map.entry("remote.copy.lag.bytes", "log.remote.copy.lag.bytes"),
-            Map.entry("remote.copy.lag.ms", "log.remote.copy.lag.ms"),
-            Map.entry("retention.bytes", "log.retention.bytes"),
-            Map.entry("retention.ms", "log.retention.ms"),
-            Map.entry("segment.bytes", "log.segment.bytes"),
-            Map.entry("segment.index.bytes", "log.index.size.max.bytes"),
-            Map.entry("segment.jitter.ms", "log.roll.jitter.ms"),
-            Map.entry("segment.ms", "log.roll.ms"),
-            Map.entry("unclean.leader.election.enable", "unclean.leader.election.enable"));
+            inherits(TopicSettings.CLEANUP_POLICY, BrokerLogSettings.LOG_CLEANUP_POLICY),
+            inherits(TopicSettings.COMPRESSION_GZIP_LEVEL, BrokerLogSettings.COMPRESSION_GZIP_LEVEL),
+            inherits(TopicSettings.COMPRESSION_LZ4_LEVEL, BrokerLogSettings.COMPRESSION_LZ4_LEVEL),
+            inherits(TopicSettings.COMPRESSION_TYPE, BrokerLogSettings.COMPRESSION_TYPE),
+            inherits(TopicSettings.COMPRESSION_ZSTD_LEVEL, BrokerLogSettings.COMPRESSION_ZSTD_LEVEL),
+            inherits(TopicSettings.DELETE_RETENTION_MS, BrokerLogSettings.LOG_CLEANER_DELETE_RETENTION_MS),
+            inherits(TopicSettings.FILE_DELETE_DELAY_MS, BrokerLogSettings.LOG_SEGMENT_DELETE_DELAY_MS),
+            inherits(TopicSettings.FLUSH_MESSAGES, BrokerLogSettings.LOG_FLUSH_INTERVAL_MESSAGES),
+            inherits(TopicSettings.FLUSH_MS, BrokerLogSettings.LOG_FLUSH_INTERVAL_MS),
+            inherits(TopicSettings.INDEX_INTERVAL_BYTES, BrokerLogSettings.LOG_INDEX_INTERVAL_BYTES),
+            inherits(TopicSettings.LOCAL_RETENTION_BYTES, BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES),
+            inherits(TopicSettings.LOCAL_RETENTION_MS, BrokerLogSettings.LOG_LOCAL_RETENTION_MS),
+            inherits(TopicSettings.MAX_COMPACTION_LAG_MS, BrokerLogSettings.LOG_CLEANER_MAX_COMPACTION_LAG_MS),
+            inherits(TopicSettings.MAX_DECOMPRESSED_MESSAGE_BYTES, BrokerLogSettings.MAX_DECOMPRESSED_MESSAGE_BYTES),
+            inherits(TopicSettings.MAX_MESSAGE_BYTES, BrokerLogSettings.MESSAGE_MAX_BYTES),
+            inherits(TopicSettings.MESSAGE_TIMESTAMP_AFTER_MAX_MS,
+                    BrokerLogSettings.LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS),
+            inherits(TopicSettings.MESSAGE_TIMESTAMP_BEFORE_MAX_MS,
+                    BrokerLogSettings.LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
+            inherits(TopicSettings.MESSAGE_TIMESTAMP_TYPE, BrokerLogSettings.LOG_MESSAGE_TIMESTAMP_TYPE),
+            inherits(TopicSettings.MIN_CLEANABLE_DIRTY_RATIO, BrokerLogSettings.LOG_CLEANER_MIN_CLEANABLE_RATIO),
+            inherits(TopicSettings.MIN_COMPACTION_LAG_MS, BrokerLogSettings.LOG_CLEANER_MIN_COMPACTION_LAG_MS),
+            inherits(TopicSettings.MIN_INSYNC_REPLICAS, BrokerLogSettings.MIN_INSYNC_REPLICAS),
+            inherits(TopicSettings.MOLDAU_DURABILITY, BrokerSettings.MOLDAU_DURABILITY),
+            inherits(TopicSettings.PREALLOCATE, BrokerLogSettings.LOG_PREALLOCATE),
+            inherits(TopicSettings.REMOTE_COPY_LAG_BYTES, TieringSettings.LOG_REMOTE_COPY_LAG_BYTES),
+            inherits(TopicSettings.REMOTE_COPY_LAG_MS, TieringSettings.LOG_REMOTE_COPY_LAG_MS),
+            inherits(TopicSettings.RETENTION_BYTES, BrokerLogSettings.LOG_RETENTION_BYTES),
+            inherits(TopicSettings.RETENTION_MS, BrokerLogSettings.LOG_RETENTION_MS),
+            inherits(TopicSettings.SEGMENT_BYTES, BrokerLogSettings.LOG_SEGMENT_BYTES),
+            inherits(TopicSettings.SEGMENT_INDEX_BYTES, BrokerLogSettings.LOG_INDEX_SIZE_MAX_BYTES),
+            inherits(TopicSettings.SEGMENT_JITTER_MS, BrokerLogSettings.LOG_ROLL_JITTER_MS),
+            inherits(TopicSettings.SEGMENT_MS, BrokerLogSettings.LOG_ROLL_MS),
+            inherits(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE, BrokerLogSettings.UNCLEAN_LEADER_ELECTION_ENABLE));
 
     private TopicDefaults() {}
+
+    private static Map.Entry<String, String> inherits(Setting<?> ofTopic, Setting<?> ofBroker) {
+        return Map.entry(ofTopic.key(), ofBroker.key());
+    }
 
     /// The broker's key a topic's `key` is inherited from; empty if there is none.
     public static String synonym(String key) {
@@ -62,10 +68,10 @@ public final class TopicDefaults {
             Setting<?> setting = BrokerSettings.TABLE.get(synonym.getValue());
             broker.text(setting).ifPresent(text -> texts.put(synonym.getKey(), text));
         }
-        texts.put("retention.ms", Long.toString(retentionMs(broker)));
-        texts.put("segment.ms", Long.toString(segmentMs(broker)));
-        texts.put("segment.jitter.ms", Long.toString(segmentJitterMs(broker)));
-        texts.put("flush.ms", Long.toString(flushMs(broker)));
+        texts.put(TopicSettings.RETENTION_MS.key(), Long.toString(retentionMs(broker)));
+        texts.put(TopicSettings.SEGMENT_MS.key(), Long.toString(segmentMs(broker)));
+        texts.put(TopicSettings.SEGMENT_JITTER_MS.key(), Long.toString(segmentJitterMs(broker)));
+        texts.put(TopicSettings.FLUSH_MS.key(), Long.toString(flushMs(broker)));
         return texts;
     }
 

@@ -66,25 +66,25 @@ public final class TopicSettings {
             TABLE.add(ofList("cleanup.policy", "delete").items("compact", "delete")
                     .note("What happens to old segments: `delete`, `compact`, both, or nothing."));
     public static final Setting<Boolean> UNCLEAN_LEADER_ELECTION_ENABLE =
-            TABLE.add(ofBoolean("unclean.leader.election.enable", false)
+            TABLE.add(ofBoolean(BrokerLogSettings.UNCLEAN_LEADER_ELECTION_ENABLE.key(), false)
                     .note("Whether a replica that may miss records can become leader when no "
                             + "other is left."));
     public static final Setting<Integer> MIN_INSYNC_REPLICAS =
-            TABLE.add(ofInt("min.insync.replicas", 1).atLeast(1)
+            TABLE.add(ofInt(BrokerLogSettings.MIN_INSYNC_REPLICAS.key(), 1).atLeast(1)
                     .note("In-sync replicas needed for a write that asks for all."));
     public static final Setting<String> COMPRESSION_TYPE =
-            TABLE.add(ofString("compression.type", "producer")
+            TABLE.add(ofString(BrokerLogSettings.COMPRESSION_TYPE.key(), "producer")
                     .oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")
                     .note("How batches are compressed on disk; `producer` keeps what the "
                             + "producer chose."));
     public static final Setting<Integer> COMPRESSION_GZIP_LEVEL =
-            TABLE.add(ofInt("compression.gzip.level", -1).limit(new Limit.RangeOr(1, 9, -1))
+            TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_GZIP_LEVEL.key(), -1).limit(new Limit.RangeOr(1, 9, -1))
                     .note("Effort of gzip if the topic is compressed with it."));
     public static final Setting<Integer> COMPRESSION_LZ4_LEVEL =
-            TABLE.add(ofInt("compression.lz4.level", 9).between(1, 17)
+            TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_LZ4_LEVEL.key(), 9).between(1, 17)
                     .note("Effort of lz4 if the topic is compressed with it."));
     public static final Setting<Integer> COMPRESSION_ZSTD_LEVEL =
-            TABLE.add(ofInt("compression.zstd.level", 3).between(-131_072, 22)
+            TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_ZSTD_LEVEL.key(), 3).between(-131_072, 22)
                     .note("Effort of zstd if the topic is compressed with it."));
     public static final Setting<Boolean> PREALLOCATE =
             TABLE.add(ofBoolean("preallocate", false)
@@ -100,11 +100,11 @@ public final class TopicSettings {
             TABLE.add(ofLong("message.timestamp.after.max.ms", 3_600_000).atLeast(0)
                     .note("How far ahead of the broker's clock a record's time may be."));
     public static final Setting<List<String>> LEADER_REPLICATION_THROTTLED_REPLICAS =
-            TABLE.add(ofList("leader.replication.throttled.replicas")
+            TABLE.add(ofList(ThrottledReplicas.LEADER.key)
                     .limit(ThrottledReplicas.LEADER)
                     .note("Replicas whose leading is throttled, as `partition:broker`, or `*`."));
     public static final Setting<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS =
-            TABLE.add(ofList("follower.replication.throttled.replicas")
+            TABLE.add(ofList(ThrottledReplicas.FOLLOWER.key)
                     .limit(ThrottledReplicas.FOLLOWER)
                     .note("Replicas whose following is throttled, as `partition:broker`, or `*`."));
     public static final Setting<Boolean> REMOTE_STORAGE_ENABLE =
@@ -131,7 +131,7 @@ public final class TopicSettings {
             TABLE.add(ofBoolean("errors.deadletterqueue.group.enable", false)
                     .note("Whether groups may use the topic for what they could not process."));
     public static final Setting<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES =
-            TABLE.add(ofInt("max.decompressed.message.bytes", 2_147_483_639)
+            TABLE.add(ofInt(BrokerLogSettings.MAX_DECOMPRESSED_MESSAGE_BYTES.key(), 2_147_483_639)
                     .between(1, 2_147_483_639)
                     .note("Largest record that is accepted, as unpacked."));
     public static final Setting<Long> REMOTE_COPY_LAG_BYTES =
@@ -144,7 +144,7 @@ public final class TopicSettings {
 
     /// Ours: when a batch counts as written. Hidden from listings unless set or asked for.
     public static final Setting<String> MOLDAU_DURABILITY =
-            TABLE.add(ofString("moldau.durability", "replicated")
+            TABLE.add(ofString(BrokerSettings.MOLDAU_DURABILITY.key(), "replicated")
                     .oneOf("replicated", "fsync").internal()
                     .note("Whether a batch counts once it is on its replicas or once on disk."));
 
