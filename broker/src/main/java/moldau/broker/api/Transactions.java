@@ -106,6 +106,12 @@ final class Transactions {
     private void add(
             Loop home, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Consumer<AddPartitionsToTxnResponse.Transaction> answer) {
+        // Topics are looked at first: a client told to look for another coordinator would ask for ever.
+        AddPartitionsToTxnResponse.Transaction unknown = coordinators[home.index()].refusalOfUnknown(asked);
+        if (unknown != null) {
+            answer.accept(unknown);
+            return;
+        }
         routing.to(home, asked.transactionalId(), (shard, partition) -> coordinators[shard.loop().index()]
                         .addPartitions(partition, asked, byLeader, Routing.onLoop(home, answer,
                                 why -> answer.accept(all(asked, TransactionErrors.code(why))))),

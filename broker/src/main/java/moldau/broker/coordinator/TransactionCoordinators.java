@@ -93,9 +93,14 @@ public final class TransactionCoordinators implements Component {
     public void addPartitions(
             int partition, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Reply<AddPartitionsToTxnResponse.Transaction> reply) {
-        AddPartitionsToTxnResponse.Transaction refused = Unknown.refusal(asked, shard.image());
+        AddPartitionsToTxnResponse.Transaction refused = refusalOfUnknown(asked);
         if (refused != null) reply.answer(refused);
         else ask(partition, reply, (coordinator, _) -> coordinator.addPartitions(asked, byLeader));
+    }
+
+    /// @return null if all partitions exist, as far as this shard knows
+    public AddPartitionsToTxnResponse.Transaction refusalOfUnknown(AddPartitionsToTxnRequest.Transaction asked) {
+        return Unknown.refusal(asked, shard.image());
     }
 
     private <A> void ask(int partition, Reply<A> reply, Question<A> question, long freshId) {
