@@ -40,7 +40,7 @@ mutate() { # PATCH DIR: builds the classes it changes into DIR/classes
 # A few seeds are over before the second compiler's work pays.
 swarm() { # CLASSPATH ARGS...: lines of JSON; fails unless every seed held
   # shellcheck disable=SC2086
-  "$JDK/bin/java" $JAVA_FLAGS -XX:TieredStopAtLevel=1 -Xmx2g -XX:+UseSerialGC -cp "$1" \
+  "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -Xmx2g -XX:+UseSerialGC -cp "$1" \
     moldau.trials.command.Simulate swarm --shrink no "${@:2}"
 }
 

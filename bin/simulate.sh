@@ -27,6 +27,6 @@ simulate() {
   find_trials
   shift
   # shellcheck disable=SC2086
-  exec "$JDK/bin/java" $JAVA_FLAGS -Xmx2g -XX:+UseSerialGC -cp "$TRIALS" \
+  exec "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -Xmx2g -XX:+UseSerialGC -cp "$TRIALS" \
     moldau.trials.command.Simulate "$@"
 }

@@ -54,6 +54,19 @@ class SimulationTest {
                 }));
     }
 
+    /// Transactions are open, aborted and given up while their topic is compacted, deleted from, moved and copied.
+    @TestFactory
+    Stream<DynamicTest> everyPromiseIsKeptToReadersOfTransactions() {
+        return LongStream.of(0x1, 0x2).mapToObj(seed -> DynamicTest.dynamicTest(
+                "0x" + Long.toHexString(seed), () -> {
+                    Report report = Simulation.run(
+                            Plan.of(seed, Profile.drawn(seed, Profile.Shape.transacting(seed))));
+                    assertTrue(report.held(), () -> "./moldau simulate run 0x"
+                            + Long.toHexString(seed) + " --shape transacting\n" + report);
+                    assertTrue(report.reached().containsKey("a transaction was aborted"), report::toString);
+                }));
+    }
+
     /// Topics are deleted and made again, replicas change brokers and directories, disks are lost and come
     /// back old: see [FaultKind#CHANGES].
     @TestFactory
