@@ -13,6 +13,11 @@ public interface Disk {
 
     File open(Path path, Mode mode);
 
+    /// Whether more may be held open by slices ([OpenFiles#filesMax]); else who can wait does, until some are sent.
+    default boolean hasFilesToSpare() {
+        return true;
+    }
+
     /// Replaces `to` if it exists, atomically. Both have the same parent. Survives a power cut after `syncDirectory`.
     void rename(Path from, Path to);
 

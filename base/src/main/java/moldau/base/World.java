@@ -43,5 +43,8 @@ public interface World {
 
     Witness witness();
 
-    Chaos chaos();
+    /// How many files and connections this process may have open.
+    default OpenFiles openFiles() {
+        return new OpenFiles(Integer.MAX_VALUE);
+    }
 }

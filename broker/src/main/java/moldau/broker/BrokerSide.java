@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.OpenFiles;
 import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.settings.Settings;
@@ -50,8 +51,12 @@ import org.slf4j.LoggerFactory;
 /// conversations with clients. Put together here, once; every part lives on its own loop after.
 final class BrokerSide {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSide.class);
-    /// Of the descriptors a process usually has (65,536), for each loop and directory.
-    private static final int OPEN_FILES_MAX = 8_000;
+    /// Files kept open for each loop and directory, where the process may have so many.
+    private static final int KEPT_FILES_MAX = 8_000;
+    /// A segment's log and its three indexes.
+    private static final int KEPT_FILES_MIN = 4;
+    /// Under a limit of open files below this, a start says what follows from it.
+    private static final int FEW_OPEN_FILES = 10_000;
 
     private final World world;
     private final NodeSettings node;
@@ -104,7 +109,7 @@ final class BrokerSide {
                     this::broken);
         }
         this.shards = new Shards(shards);
-        this.opener = new LogOpener(dirs, OPEN_FILES_MAX, failures::directoryFailed);
+        this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
@@ -124,13 +129,27 @@ final class BrokerSide {
         }
     }
 
+    /// For each loop and directory.
+    private int keptFilesMax() {
+        OpenFiles allowed = world.openFiles();
+        if (allowed.limit() < FEW_OPEN_FILES) {
+            LOG.warn("This process may have only {} files open. It keeps {} files of logs open, reopens others as "
+                    + "needed, and takes {} connections at a time. For more, raise `ulimit -n` or LimitNOFILE",
+                    allowed.limit(), allowed.keptMax(), allowed.connectionsMax());
+        }
+        int benches = shards.count() * Math.max(1, directories.size());
+        return Math.clamp(allowed.keptMax() / benches, KEPT_FILES_MIN, KEPT_FILES_MAX);
+    }
+
     /// Controllers' listeners are counted apart. Where brokers have a listener of their own, clients cannot
     /// fill it.
     private Admission admission() {
         String spared = node.listeners().size() - node.controllerListeners().size() > 1
                 ? node.interBrokerListener() : null;
         BrokerLoop first = loops.getFirst();
-        return new Admission(world.clock(), () -> first.local().configs().connections(first.shard().image()),
+        int connectionsMax = world.openFiles().connectionsMax();
+        return new Admission(world.clock(), connectionsMax,
+                () -> first.local().configs().connections(first.shard().image()),
                 new HostLimits(world, first.loop()), spared);
     }
 

@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
+import moldau.base.OpenFiles;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.api.ControllerApis;
@@ -55,7 +56,9 @@ final class ControllerSide {
                 needs.self(), own, needs.clusterId(), needs.log(), needs.controller(),
                 needs.feed()::image, settings, new Configs(node), needs.features()));
         var configs = new Configs(node);
-        admission = new Admission(world.clock(), () -> configs.connections(needs.feed().image()),
+        OpenFiles allowed = world.openFiles();
+        int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();
+        admission = new Admission(world.clock(), connectionsMax, () -> configs.connections(needs.feed().image()),
                 new HostLimits(world, loop), null);
         conversations = new ClientConnections(loop, world.clock(), Limits.of(settings), admission,
                 new Dispatch(table, null), Refusals::log);

@@ -1,5 +1,6 @@
 package moldau.log;
 
+import moldau.base.Checks;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -35,7 +36,7 @@ final class Admission {
             return Appended.Refused.TOO_LARGE;
         }
         if (batch.size() > settings.segmentBytes()) return Appended.Refused.LARGER_THAN_SEGMENT;
-        assert batch.isIntact() : "wrong checksum of " + batch;
+        assert !Checks.ALL || batch.isIntact() : "wrong checksum of " + batch;
         if (batch.recordCount() <= 0 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
             return invalid(batch.recordCount() + " records over " + batch.lastOffsetDelta()
                 + " + 1 offsets");

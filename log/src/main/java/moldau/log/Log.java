@@ -291,6 +291,11 @@ public final class Log {
         return reader.read(offset, maxBytes, wholeFirst, upTo);
     }
 
+    /// Whether a [#read] for a client can be afforded now: its slice keeps a file open until it is sent.
+    public boolean hasFilesToSpare() {
+        return disk.hasFilesToSpare();
+    }
+
     /// Bytes between the batch of `offset` and the end, roughly: tells warm reads from cold ones.
     public long bytesFrom(long offset) {
         return reader.bytesFrom(offset);

@@ -59,10 +59,13 @@ public final class Succession {
     public static void complete(Log copy, Log original) {
         assert copy.tip.isIdle() && original.tip.isIdle();
         assert copy.endOffset() == original.endOffset() : copy.endOffset();
+        assert copy.topicId().equals(original.topicId()) : copy.topicId() + " for " + original.topicId();
         copy.epochs.become(original.epochs);
         copy.knownProducers().are(original.producers());
         // What was copied before a cleaning of the original is as dirty as it was.
         copy.cleanEnd(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);
+        assert copy.highWatermark() == original.highWatermark() : copy.highWatermark();
+        assert copy.startOffset() >= original.startOffset() : copy.startOffset();
     }
 }

@@ -86,6 +86,11 @@ final class OsDisk implements Disk {
         }
     }
 
+    @Override
+    public boolean hasFilesToSpare() {
+        return Descriptors.areFilesToSpare();
+    }
+
     private static Set<OpenOption> options(Mode mode) {
         return switch (mode) {
             case READ -> READ;

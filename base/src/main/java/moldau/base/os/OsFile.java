@@ -35,6 +35,7 @@ final class OsFile implements Disk.File {
         this.path = path;
         this.real = real;
         this.channel = channel;
+        Descriptors.opened();
     }
 
     @Override
@@ -177,7 +178,9 @@ final class OsFile implements Disk.File {
     void let() {
         int left = (int) HOLDERS.getAndAdd(this, -1) - 1;
         assert left >= 0 : "released twice: " + path;
-        if (left == 0) OsConnection.shut(channel);
+        if (left > 0) return;
+        OsConnection.shut(channel);
+        Descriptors.closed();
     }
 
     @Override

@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import moldau.base.Chaos;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.Kerberos;
 import moldau.base.LogDir;
 import moldau.base.Loops;
 import moldau.base.Network;
+import moldau.base.OpenFiles;
 import moldau.base.Random;
 import moldau.base.Witness;
 import moldau.base.Work;
@@ -132,8 +132,8 @@ public final class OsWorld implements World, AutoCloseable {
     }
 
     @Override
-    public Chaos chaos() {
-        return Chaos.NONE;
+    public OpenFiles openFiles() {
+        return Descriptors.allowed();
     }
 
     /// Stops the loops after their current turn and closes their connections. Not called on a loop.

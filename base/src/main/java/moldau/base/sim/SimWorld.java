@@ -1,6 +1,5 @@
 package moldau.base.sim;
 
-import moldau.base.Chaos;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
@@ -19,7 +18,6 @@ public final class SimWorld implements World {
     private final SimNetwork network;
     private final SimWork work;
     private final Random random;
-    private final Chaos chaos;
     private final Witness witness;
     private boolean alive = true;
 
@@ -32,21 +30,6 @@ public final class SimWorld implements World {
         this.work = new SimWork(this, entity);
         this.random = new Chance(universe.seed(), "node", entity);
         this.witness = universe.witness();
-        this.chaos = chaos(universe, entity);
-    }
-
-    /// A seed enables some sites; each then takes the rare path once in four.
-    private static Chaos chaos(Universe universe, long entity) {
-        int perMillion = universe.weather().chaosPerMillion();
-        if (perMillion == 0) return Chaos.NONE;
-        Chance taken = new Chance(universe.seed(), "chaos", entity);
-        return new Chaos() {
-            @Override
-            public boolean here(String site) {
-                return new Chance(universe.seed(), "chaos " + site, 0).happens(perMillion)
-                        && taken.below(4) == 0;
-            }
-        };
     }
 
     public SimHost host() {
@@ -105,10 +88,5 @@ public final class SimWorld implements World {
     @Override
     public Witness witness() {
         return witness;
-    }
-
-    @Override
-    public Chaos chaos() {
-        return chaos;
     }
 }

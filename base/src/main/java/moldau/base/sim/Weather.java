@@ -11,17 +11,16 @@ package moldau.base.sim;
 /// @param connectTimeoutNanos until a connection attempt into silence fails
 /// @param refusesPostPerMillion posts refused as if the mailbox were full
 /// @param resetsPerMillion sends that reset their connection instead
-/// @param chaosPerMillion sites of [moldau.base.Chaos] that a seed enables
 public record Weather(long mailNanos, long workNanos, long wireNanos, long wireBytesPerSecond,
         int windowBytes, int pieceBytesMax, long connectTimeoutNanos, int refusesPostPerMillion,
-        int resetsPerMillion, int chaosPerMillion) {
+        int resetsPerMillion) {
     private static final long MICROS = 1000;
     private static final long SECONDS = 1_000_000_000L;
     private static final int MIB = 1024 * 1024;
 
     /// A quick machine and network, nothing lost.
     public static final Weather CALM = new Weather(5 * MICROS, 100 * MICROS, 200 * MICROS,
-            1000L * MIB, MIB, 0, 60 * SECONDS, 0, 0, 0);
+            1000L * MIB, MIB, 0, 60 * SECONDS, 0, 0);
 
     public Weather {
         assert wireBytesPerSecond > 0 : wireBytesPerSecond;
@@ -40,8 +39,7 @@ public record Weather(long mailNanos, long workNanos, long wireNanos, long wireB
                 chance.below(10) == 0 ? 1 : chance.below(3) == 0 ? 1 + chance.below(4096) : 0,
                 5 * SECONDS << chance.below(4),
                 chance.below(3) == 0 ? 0 : chance.below(500),
-                chance.below(3) == 0 ? 0 : chance.below(2000),
-                250_000);
+                chance.below(3) == 0 ? 0 : chance.below(2000));
     }
 
     /// About what one connection moves in one direction, per second: a window a round trip, unless
@@ -61,16 +59,16 @@ public record Weather(long mailNanos, long workNanos, long wireNanos, long wireB
     /// As before, but no connection breaks by itself.
     public Weather withoutResets() {
         return new Weather(mailNanos, workNanos, wireNanos, wireBytesPerSecond, windowBytes,
-                pieceBytesMax, connectTimeoutNanos, refusesPostPerMillion, 0, chaosPerMillion);
+                pieceBytesMax, connectTimeoutNanos, refusesPostPerMillion, 0);
     }
 
     public Weather withRefusedPosts(int perMillion) {
         return new Weather(mailNanos, workNanos, wireNanos, wireBytesPerSecond, windowBytes,
-                pieceBytesMax, connectTimeoutNanos, perMillion, resetsPerMillion, chaosPerMillion);
+                pieceBytesMax, connectTimeoutNanos, perMillion, resetsPerMillion);
     }
 
     public Weather withPieceBytesMax(int bytes) {
         return new Weather(mailNanos, workNanos, wireNanos, wireBytesPerSecond, windowBytes, bytes,
-                connectTimeoutNanos, refusesPostPerMillion, resetsPerMillion, chaosPerMillion);
+                connectTimeoutNanos, refusesPostPerMillion, resetsPerMillion);
     }
 }

@@ -2,7 +2,6 @@ package moldau.base.tls;
 
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import moldau.base.Chaos;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
@@ -73,11 +72,6 @@ public final class TlsStage implements Stage {
         @Override
         public Witness witness() {
             return world.witness();
-        }
-
-        @Override
-        public Chaos chaos() {
-            return world.chaos();
         }
     }
 

@@ -12,15 +12,16 @@ import org.slf4j.LoggerFactory;
 
 /// Who may come in, by the number of connections there are and how fast new ones come.
 ///
-/// Where the house is full, newcomers wait at the door, in the kernel's queue; who has too many of
+/// At the limit newcomers wait in the kernel's queue; who has too many of
 /// their own already are closed. The listener by which brokers reach each other stays open when
-/// only clients fill the house: then the longest idle of the other listeners go ([#takeSurplus]).
+/// only clients reach the limit: then the longest idle of the other listeners go ([#takeSurplus]).
 public final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long LOOK_AGAIN_NANOS = SECOND / 20;
 
     private final Clock clock;
+    private final int affordable;
     private final Supplier<ConnectionLimits> limits;
     private final Function<ConnectionLimits, Map<String, Integer>> ofAddresses;
     private final String spared;
@@ -52,12 +53,14 @@ public final class Admission {
         }
     }
 
+    /// @param affordable connections for which the process has descriptors, whatever the settings allow
     /// @param limits in force; asked on the loop that accepts
     /// @param ofAddresses the limits of single hosts by their addresses
     /// @param spared the listener that stays open beyond the limit of all; null for none
-    public Admission(Clock clock, Supplier<ConnectionLimits> limits,
+    public Admission(Clock clock, int affordable, Supplier<ConnectionLimits> limits,
             Function<ConnectionLimits, Map<String, Integer>> ofAddresses, String spared) {
         this.clock = clock;
+        this.affordable = affordable;
         this.limits = limits;
         this.ofAddresses = ofAddresses;
         this.spared = spared;
@@ -68,18 +71,22 @@ public final class Admission {
     public static Admission free(Clock clock) {
         var none = new ConnectionLimits(
                 Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE, Map.of());
-        return new Admission(clock, () -> none, _ -> Map.of(), null);
+        return new Admission(clock, Integer.MAX_VALUE, () -> none, _ -> Map.of(), null);
     }
 
     /// How long nobody else may come in by a listener; 0 if somebody may.
     public synchronized long waitNanos(String listener) {
         ConnectionLimits now = limits.get();
-        max = now.max();
+        max = Math.min(now.max(), affordable);
+        if (all.open >= affordable && isTimeToTell()) {
+            LOG.warn("New connections wait: {} are open, as many as this process's limit of open files allows. "
+                    + "Raise `ulimit -n` or LimitNOFILE", all.open);
+        }
         var own = now.of(listener);
         long nanos = clock.nowNanos();
         long wait = pace(listener).waitNanos(own.max(), own.perSecond(), nanos);
         return listener.equals(spared) ? wait
-                : Math.max(wait, all.waitNanos(now.max(), now.perSecond(), nanos));
+                : Math.max(wait, all.waitNanos(max, now.perSecond(), nanos));
     }
 
     /// Somebody came in by a listener; unless they have too many connections already, they count
@@ -101,12 +108,17 @@ public final class Admission {
 
     /// Who has too many is usually a client that leaks them, and comes again at once.
     private void tell(Endpoint peer, int most) {
-        long now = clock.nowNanos();
-        if (toldNanos != 0 && now - toldNanos < 10 * SECOND) return;
-        toldNanos = now;
+        if (!isTimeToTell()) return;
         LOG.warn("Closing new connections of {}: it has {} already, as many as "
                 + "max.connections.per.ip allows",
                 peer.host(), most);
+    }
+
+    private boolean isTimeToTell() {
+        long now = clock.nowNanos();
+        if (toldNanos != 0 && now - toldNanos < 10 * SECOND) return false;
+        toldNanos = now;
+        return true;
     }
 
     /// Who had entered is gone. On any loop.

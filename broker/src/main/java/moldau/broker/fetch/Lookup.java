@@ -87,6 +87,8 @@ final class Lookup {
             boolean waits = !partition.leading().replicas().isInSync(terms.follower());
             if (waits && asked.throttle.isExceeded()) return;
         }
+        // As if the answer were full: the next fetch gets it.
+        if (!log.hasFilesToSpare()) return;
         int bytes = Math.min(asked.bytesMax, bytesLeft);
         asked.records = partition.read(asked.fetchOffset, bytes, first, upTo);
         if (tellsAborted && asked.records != null) {

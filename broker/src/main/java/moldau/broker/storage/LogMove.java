@@ -128,6 +128,7 @@ final class LogMove implements FutureReplica {
         boolean written = copy.write();
         if (!written || outcome == Appended.Refused.DISK_FULL) return Taken.NO_ROOM;
         if (!(outcome instanceof Appended.At at) || at.batches() == 0) return Taken.DAMAGED;
+        assert copy.endOffset() <= log.endOffset() : this + ": the copy is ahead, at " + copy.endOffset();
         Succession.follow(copy, log);
         return Taken.WELL;
     }

@@ -114,6 +114,8 @@ public final class LogMoves implements Component {
     }
 
     private void start(LogMove move) {
+        assert move.partition.move() == null : move + " begins during " + move.partition.move();
+        assert !move.logDir().equals(move.partition.directory()) : move + " leads nowhere";
         LOG.info("Moving {}", move);
         all.add(move);
         move.partition.move(move);

@@ -43,6 +43,7 @@ final class MoveHandover {
 
     /// The copy has all there is. The controller is told; when it knows, both logs are written.
     void level(LogMove move) {
+        assert move.phase == LogMove.Phase.COPYING && move.isLevel() : move + " is " + move.phase;
         if (!move.told) {
             move.told = true;
             moves.listener().told(move.partition);
@@ -92,6 +93,7 @@ final class MoveHandover {
         if (moves.isStopped() || move.ended || move.phase != LogMove.Phase.TWIN) return;
         Log log = move.partition.log();
         Disk disk = opener.directory(move.partition.directory()).disk();
+        assert move.isLevel() : move + ": the log would make way for a copy that ends at " + move.copy.endOffset();
         try {
             log.rename(LogName.path(move.partition.name(), LogName.Kind.DELETE, moves.unique()));
         } catch (DiskFault fault) {

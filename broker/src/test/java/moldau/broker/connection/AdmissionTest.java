@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /// running.
 class AdmissionTest {
     private static final long SECOND = 1_000_000_000L;
+    private static final int AFFORDABLE = 500;
     private static final Endpoint A = new Endpoint("10.0.0.1", 1);
     private static final Endpoint B = new Endpoint("10.0.0.2", 1);
 
@@ -32,7 +33,7 @@ class AdmissionTest {
         public long wallMs() {
             return 0;
         }
-    }, () -> ConnectionLimits.of(layers), ConnectionLimits::ofHosts, "IN");
+    }, AFFORDABLE, () -> ConnectionLimits.of(layers), ConnectionLimits::ofHosts, "IN");
 
     private static NodeSettings node(Map<String, String> changes) {
         return ((NodeSettings.Read.Good) NodeSettings.development(changes)).node();
@@ -44,6 +45,18 @@ class AdmissionTest {
 
     private boolean comes(String listener, Endpoint peer) {
         return admission.waitNanos(listener) == 0 && admission.enters(listener, peer);
+    }
+
+    @Test
+    void beyondTheDescriptorsOfTheProcessClientsWaitAndBrokersPushThemOut() {
+        for (int i = 0; i < AFFORDABLE; i++) assertTrue(comes("OUT", A));
+
+        assertFalse(comes("OUT", B));
+        admission.leaves("OUT", A);
+        assertTrue(comes("OUT", B));
+        assertFalse(admission.takeSurplus());
+        assertTrue(comes("IN", B));
+        assertTrue(admission.takeSurplus());
     }
 
     @Test

@@ -31,7 +31,7 @@ class MetadataLogTest {
     private static final long SECOND = 1_000_000_000L;
     /// Mailboxes are.
     private static final Weather FULL = new Weather(5_000, 100_000, 200_000, 1L << 30, 1 << 20, 0,
-            60 * SECOND, 1_000_000, 0, 0);
+            60 * SECOND, 1_000_000, 0);
 
     @Test
     void aNodeAloneLeadsAtOnceAndCommitsWhatItAppends() {

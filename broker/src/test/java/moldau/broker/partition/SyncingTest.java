@@ -49,7 +49,7 @@ class SyncingTest {
     private static final long MILLI = 1_000_000L;
     /// A disk on which a sync takes some 50 ms.
     private static final Weather SLOW = new Weather(5_000, 50 * MILLI, 200_000, 1L << 30, 1 << 20, 0,
-            60_000 * MILLI, 0, 0, 0);
+            60_000 * MILLI, 0, 0);
 
     private final ClusterFold metadata = new ClusterFold(ClusterImage.EMPTY);
     private final Universe universe = new Universe(3, SLOW);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class AssignedPartitionsTest {
     private static final long SECOND = 1_000_000_000L;
     /// Opening a log takes longer than a change of the metadata waits for it.
-    private static final Weather SLOW = new Weather(5_000, SECOND, 200_000, 1L << 30, 1 << 20, 0, 60 * SECOND, 0, 0, 0);
+    private static final Weather SLOW = new Weather(5_000, SECOND, 200_000, 1L << 30, 1 << 20, 0, 60 * SECOND, 0, 0);
 
     /// Drawn shapes, seed 0x1143440: the loop of the topic before made it anew, too.
     @Test

@@ -1,0 +1,45 @@
+package moldau.base;
+
+/// How a node shares out the descriptors that its process may have (`ulimit -n`), so that no file fails to open
+/// because connections have taken them, or other files have.
+///
+/// ```text
+///   | reserve | files of logs: kept open | being sent | connections of clients and brokers |
+///               3/8 of the rest            1/8          1/2
+/// ```
+///
+/// The reserve is for the JVM, the loops, the metadata, connections to other nodes, the console, and files that are
+/// open for a moment.
+///
+/// @param limit of the process
+public record OpenFiles(int limit) {
+    private static final int RESERVE_MIN = 160;
+    private static final int SHARED_MIN = 16;
+
+    /// Files of logs that stay open between uses, in all directories together.
+    public int keptMax() {
+        return shared() / 8 * 3;
+    }
+
+    /// Those, and files that were closed and stay open until what is sent from them has left.
+    public int filesMax() {
+        return shared() / 2;
+    }
+
+    public int connectionsMax() {
+        return shared() / 2;
+    }
+
+    /// To the controller's listeners of a node that is a broker too: out of the reserve.
+    public int controllerConnectionsMax() {
+        return reserve() / 2;
+    }
+
+    private int reserve() {
+        return RESERVE_MIN + limit / 16;
+    }
+
+    private int shared() {
+        return Math.max(SHARED_MIN, limit - reserve());
+    }
+}

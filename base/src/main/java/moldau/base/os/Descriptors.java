@@ -1,0 +1,55 @@
+package moldau.base.os;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import moldau.base.OpenFiles;
+
+/// The descriptors of this process: how many it may have, and how many its disks hold. Static, as the limit is the
+/// process's however many nodes run in it.
+final class Descriptors {
+    /// What the JVM gets on macOS, which has no `/proc`.
+    private static final int USUAL = 10_240;
+    private static final String ROW = "Max open files";
+    private static final OpenFiles ALLOWED = new OpenFiles(limit());
+    private static final AtomicInteger FILES = new AtomicInteger();
+
+    private Descriptors() {}
+
+    /// By the soft limit, which the JVM has raised to the hard one before it ran anything of ours.
+    static OpenFiles allowed() {
+        return ALLOWED;
+    }
+
+    static void opened() {
+        FILES.incrementAndGet();
+    }
+
+    static void closed() {
+        FILES.decrementAndGet();
+    }
+
+    static boolean areFilesToSpare() {
+        return FILES.get() < ALLOWED.filesMax();
+    }
+
+    private static int limit() {
+        try {
+            return limit(Files.readAllLines(Path.of("/proc/self/limits")));
+        } catch (IOException notLinux) {
+            return USUAL;
+        }
+    }
+
+    private static int limit(List<String> rows) {
+        for (String row : rows) {
+            if (!row.startsWith(ROW)) continue;
+            String soft = row.substring(ROW.length()).strip().split(" ")[0];
+            if (soft.equals("unlimited")) return Integer.MAX_VALUE;
+            return Math.clamp(Long.parseLong(soft), 0, Integer.MAX_VALUE);
+        }
+        return USUAL;
+    }
+}
