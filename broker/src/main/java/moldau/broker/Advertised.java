@@ -19,15 +19,15 @@ import moldau.wire.message.ControllerRegistrationRequest;
 final class Advertised {
     private Advertised() {}
 
-    /// @param doors open listeners, for those whose port was left to the system
+    /// @param open listeners, for those whose port was left to the system
     static BrokerRegistrationRequest registration(
             NodeSettings node, String clusterId, Uuid incarnation, List<Uuid> directories,
-            List<BoundListener> doors, long previousEpoch, String rack) {
+            List<BoundListener> open, long previousEpoch, String rack) {
         return BrokerRegistrationRequest.DEFAULT
                 .withBrokerId(node.nodeId())
                 .withClusterId(clusterId)
                 .withIncarnationId(incarnation)
-                .withListeners(listeners(node, doors))
+                .withListeners(listeners(node, open))
                 .withFeatures(features(node))
                 .withRack(rack)
                 .withLogDirs(directories)
@@ -71,13 +71,13 @@ final class Advertised {
     }
 
     /// Where clients and other brokers reach this one.
-    static List<BrokerRegistrationRequest.Listener> listeners(NodeSettings node, List<BoundListener> doors) {
+    static List<BrokerRegistrationRequest.Listener> listeners(NodeSettings node, List<BoundListener> open) {
         var listeners = new ArrayList<BrokerRegistrationRequest.Listener>();
         for (Listener each : node.advertised()) {
             Endpoint at = each.at();
             int port = at.port();
-            for (BoundListener door : doors) {
-                if (port == 0 && door.name().equals(each.name())) port = door.bound().port();
+            for (BoundListener bound : open) {
+                if (port == 0 && bound.name().equals(each.name())) port = bound.bound().port();
             }
             listeners.add(new BrokerRegistrationRequest.Listener(
                     each.name(), at.host(), port, each.protocol().code()));

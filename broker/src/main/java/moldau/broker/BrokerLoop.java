@@ -51,7 +51,7 @@ import moldau.wire.message.Api;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All that one loop of a broker runs: a shard with its partitions and components, and conversations with
+/// All that one loop of a broker runs: a shard with its partitions and components, and connections with
 /// clients. Put together before the start; lives on its loop after.
 final class BrokerLoop {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLoop.class);
@@ -60,9 +60,9 @@ final class BrokerLoop {
     private final NodeSettings node;
     private final Shard shard;
     private final Components components = new Components();
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private final Local local;
-    private ClientConnections conversations;
+    private ClientConnections connections;
 
     /// What all loops of a broker have in common.
     ///
@@ -84,21 +84,21 @@ final class BrokerLoop {
         components.add(settings);
 
         var self = new BrokerIncarnation(node.nodeId(), needs.brokerEpoch());
-        this.holdings = new AssignedPartitions(self, shard, common.shards(), common.opener(), moves, configs,
+        this.assigned = new AssignedPartitions(self, shard, common.shards(), common.opener(), moves, configs,
                 components);
         Fetchers fetchers = replicate(common, configs);
         var reports = new DirectoryReports(
                 node.nodeId(), shard, common.directories(), needs.controller(), needs.brokerEpoch());
         components.add(reports);
-        moves.removals(holdings::later);
+        moves.removals(assigned::later);
         components.add(moves);
 
         Compactor compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
-                ? new Compactor(shard, holdings, common.checkpoints(), common.cleaners(),
+                ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective()))
                 : null;
         var upkeep = new LogUpkeep(
-                shard, holdings, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);
+                shard, assigned, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));
         var scrubbing = new Scrubber(shard, new Mending(fetchers),
@@ -135,7 +135,7 @@ final class BrokerLoop {
                 node.nodeId(), needs.brokerEpoch(), node.interBrokerListener(), copying(needs.network()));
         int loops = common.shards().count();
         // Loops fetch side by side: together they are as many as asked for.
-        var fetchers = new Fetchers(self, shard, holdings, rules, () -> Math.ceilDiv(
+        var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
                 configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
         components.add(fetchers);
         var proposals = new Proposals(
@@ -170,7 +170,7 @@ final class BrokerLoop {
 
     /// Gives clients something to talk to: `table` needs all loops, so it comes last.
     void answer(Map<Api, Handler> table, Admission admission) {
-        conversations = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
+        connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
                 admission, new Dispatch(table, shard), Refusals::log);
     }
 
@@ -182,27 +182,27 @@ final class BrokerLoop {
         return shard;
     }
 
-    AssignedPartitions holdings() {
-        return holdings;
+    AssignedPartitions assigned() {
+        return assigned;
     }
 
     Local local() {
         return local;
     }
 
-    ClientConnections conversations() {
-        return conversations;
+    ClientConnections connections() {
+        return connections;
     }
 
     /// Begins what goes by the clock. On the loop, as [#stop].
     void start() {
-        conversations.start();
+        connections.start();
         components.start();
     }
 
-    /// Closes conversations and ends all components; the logs stay open.
+    /// Closes connections and ends all components; the logs stay open.
     void stop() {
-        conversations.stop();
+        connections.stop();
         components.stop();
     }
 }

@@ -48,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What makes a node a broker: its shards with their partitions and coordinators, and the
-/// conversations with clients. Put together here, once; every part lives on its own loop after.
+/// connections with clients. Put together here, once; every part lives on its own loop after.
 final class BrokerSide {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSide.class);
     /// Files kept open for each loop and directory, where the process may have so many.
@@ -202,20 +202,20 @@ final class BrokerSide {
     }
 
     /// @return those of each shard
-    AssignedPartitions[] holdings() {
-        return loops.stream().map(BrokerLoop::holdings).toArray(AssignedPartitions[]::new);
+    AssignedPartitions[] assigned() {
+        return loops.stream().map(BrokerLoop::assigned).toArray(AssignedPartitions[]::new);
     }
 
     /// Who is behind the listeners for clients and brokers.
-    NodeListeners.House house() {
-        return new NodeListeners.House(false, admission,
+    NodeListeners.Backend backend() {
+        return new NodeListeners.Backend(false, admission,
                 loops.stream().map(BrokerLoop::loop).toArray(Loop[]::new),
-                loops.stream().map(BrokerLoop::conversations).toArray(ClientConnections[]::new));
+                loops.stream().map(BrokerLoop::connections).toArray(ClientConnections[]::new));
     }
 
     /// Closes the connections that came by a listener. On any thread.
     void sendAway(String listener) {
-        for (BrokerLoop each : loops) each.loop().insist(() -> each.conversations().closeThrough(listener));
+        for (BrokerLoop each : loops) each.loop().insist(() -> each.connections().closeThrough(listener));
     }
 
     /// Sets logs aside that were found and are not this broker's, as an up to date image says.
@@ -234,7 +234,7 @@ final class BrokerSide {
         first.loop().insist(() -> {
             // What was to be deleted when the life before ended.
             for (DataDirectory each : directories) {
-                first.holdings().later(each.inventory().removal(each.disk(), delayMs));
+                first.assigned().later(each.inventory().removal(each.disk(), delayMs));
             }
         });
         for (BrokerLoop each : loops) each.loop().insist(each::start);
@@ -244,10 +244,10 @@ final class BrokerSide {
     void offline(DataDirectory directory) {
         LogDir dir = directory.disk().dir();
         dirs.failed(dir);
-        for (BrokerLoop each : loops) each.loop().insist(() -> each.holdings().offline(dir));
+        for (BrokerLoop each : loops) each.loop().insist(() -> each.assigned().offline(dir));
     }
 
-    /// Closes conversations, then logs, and syncs them; `closed` runs on the controller's loop, with what
+    /// Closes connections, then logs, and syncs them; `closed` runs on the controller's loop, with what
     /// [#markClean] wants.
     void stop(Consumer<List<LogCloser.Closed>> closed) {
         var missing = new AtomicInteger(loops.size());
@@ -255,7 +255,7 @@ final class BrokerSide {
         for (BrokerLoop each : loops) {
             each.loop().insist(() -> {
                 each.stop();
-                new LogCloser(each.shard(), each.holdings(), directories).start(closings -> {
+                new LogCloser(each.shard(), each.assigned(), directories).start(closings -> {
                     synchronized (logs) {
                         logs.addAll(closings);
                     }

@@ -31,7 +31,7 @@ record BrokerVitals(List<BrokerLoop> loops, DataDirectories dirs, ClientFigures 
         var asked = new ArrayList<Asked<OfLoop>>();
         for (BrokerLoop loop : loops) {
             Shard shard = loop.shard();
-            ClientConnections of = loop.conversations();
+            ClientConnections of = loop.connections();
             asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures())));
             shard.traffic().tell(to);
             shard.waits().tell(to);
@@ -78,7 +78,7 @@ record BrokerVitals(List<BrokerLoop> loops, DataDirectories dirs, ClientFigures 
     /// Logs that are still being opened.
     int openingCount() {
         var asked = new ArrayList<Asked<Integer>>();
-        for (BrokerLoop each : loops) asked.add(ask(each, each.holdings()::openingCount));
+        for (BrokerLoop each : loops) asked.add(ask(each, each.assigned()::openingCount));
         int count = 0;
         for (Asked<Integer> each : asked) {
             Integer opening = each.await();

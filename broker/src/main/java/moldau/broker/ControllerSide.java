@@ -33,7 +33,7 @@ final class ControllerSide {
     private final World world;
     private final NodeSettings node;
     private final Loop loop;
-    private final ClientConnections conversations;
+    private final ClientConnections connections;
     private final Admission admission;
     private final ControllerEnrolment enrolment;
 
@@ -60,7 +60,7 @@ final class ControllerSide {
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();
         admission = new Admission(world.clock(), connectionsMax, () -> configs.connections(needs.feed().image()),
                 new HostLimits(world, loop), null);
-        conversations = new ClientConnections(loop, world.clock(), Limits.of(settings), admission,
+        connections = new ClientConnections(loop, world.clock(), Limits.of(settings), admission,
                 new Dispatch(table, null), Refusals::log);
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
@@ -71,31 +71,31 @@ final class ControllerSide {
     /// Opens the controller's listeners. On any thread.
     ///
     /// @throws moldau.base.fault.NetworkFault if an address cannot be had
-    void open(NodeListeners doors) {
-        var house = new NodeListeners.House(
-                true, admission, new Loop[] {loop}, new ClientConnections[] {conversations});
-        for (Listener each : node.controllerListeners()) doors.open(each.name(), each.at(), house);
+    void open(NodeListeners listeners) {
+        var backend = new NodeListeners.Backend(
+                true, admission, new Loop[] {loop}, new ClientConnections[] {connections});
+        for (Listener each : node.controllerListeners()) listeners.open(each.name(), each.at(), backend);
     }
 
     /// What is counted of requests to it. On any thread.
     RequestMeters meters() {
-        return conversations.meters();
+        return connections.meters();
     }
 
     /// On the controller's loop.
     ConnectionFigures connections() {
-        return conversations.figures();
+        return connections.figures();
     }
 
     /// On the controller's loop.
     void start() {
-        conversations.start();
+        connections.start();
         enrolment.start();
     }
 
     /// Nobody is answered any more. On the controller's loop.
     void stop() {
         enrolment.stop();
-        conversations.stop();
+        connections.stop();
     }
 }

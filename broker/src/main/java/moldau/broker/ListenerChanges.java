@@ -29,21 +29,21 @@ final class ListenerChanges {
     private final Loop loop;
     private final Configs configs;
     private final Guards guards;
-    private final NodeListeners doors;
+    private final NodeListeners listeners;
     private final BrokerSide broker;
     private final Consumer<NodeSettings> changed;
     private ConfigLayers seen;
     private boolean isOpening;
 
     /// @param changed hears where this node listens from now on, for others to be told
-    ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners doors, BrokerSide broker,
+    ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners listeners, BrokerSide broker,
             Consumer<NodeSettings> changed) {
         this.world = world;
         this.loop = world.loops().controller();
         this.configs = new Configs(node);
         this.seen = configs.layers(ClusterImage.EMPTY);
         this.guards = guards;
-        this.doors = doors;
+        this.listeners = listeners;
         this.broker = broker;
         this.changed = changed;
     }
@@ -58,10 +58,10 @@ final class ListenerChanges {
         if (!(read instanceof NodeSettings.Read.Good(NodeSettings wanted))) return;
         Set<String> names = wanted.listeners().stream().map(Listener::name).collect(Collectors.toSet());
         var surplus = new ArrayList<String>();
-        for (BoundListener each : doors.open()) {
+        for (BoundListener each : listeners.open()) {
             if (!each.controller() && !names.contains(each.name())) surplus.add(each.name());
         }
-        Set<String> open = doors.open().stream().map(BoundListener::name).collect(Collectors.toSet());
+        Set<String> open = listeners.open().stream().map(BoundListener::name).collect(Collectors.toSet());
         List<Listener> missing = wanted.listeners().stream().filter(each -> !open.contains(each.name())).toList();
         for (String each : surplus) close(each);
         if (!missing.isEmpty()) open(missing, wanted, image);
@@ -69,7 +69,7 @@ final class ListenerChanges {
     }
 
     private void close(String listener) {
-        doors.close(listener);
+        listeners.close(listener);
         broker.sendAway(listener);
         guards.remove(listener);
         LOG.info("The listener {} is closed", listener);
@@ -85,8 +85,8 @@ final class ListenerChanges {
             if (failure != null) throw failure;
             for (Listener each : ready) {
                 try {
-                    BoundListener door = doors.open(each.name(), each.at(), broker.house());
-                    LOG.info("The listener {} is open at {}", door.name(), door.bound());
+                    BoundListener listener = listeners.open(each.name(), each.at(), broker.backend());
+                    LOG.info("The listener {} is open at {}", listener.name(), listener.bound());
                 } catch (NetworkFault cannotListen) {
                     LOG.error("The listener {} cannot be opened: {}", each.name(), cannotListen.getMessage());
                 }

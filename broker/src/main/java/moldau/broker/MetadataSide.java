@@ -32,7 +32,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final LocalChannel channel;
     private final FeatureTable features;
     private final Elsewhere elsewhere;
-    private final Consumer<ClusterImage> entrances;
+    private final Consumer<ClusterImage> authentications;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -47,12 +47,12 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
 
     /// @param elsewhere told when another leader is known, or this node has become the active
     ///     controller
-    /// @param entrances told of all that is known, first of all: others may have to log in before this node
+    /// @param authentications told of all that is known, first of all: others may have to log in before this node
     ///     is up to date
     MetadataSide(
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
             LocalChannel channel, FeatureTable features, Elsewhere elsewhere,
-            Consumer<ClusterImage> entrances) {
+            Consumer<ClusterImage> authentications) {
         this.world = world;
         this.loop = world.loops().controller();
         this.limits = limits;
@@ -62,7 +62,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         this.features = features;
         this.elsewhere = elsewhere;
         this.heardNanos = world.clock().nowNanos();
-        this.entrances = entrances;
+        this.authentications = authentications;
     }
 
     /// The log this listens to. Before it is started.
@@ -114,7 +114,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         int leader = log.leaderId();
         if (leader >= 0 && leader != limits.nodeId()) formerLeader = leader;
         feed.reached(endOffset);
-        entrances.accept(feed.image());
+        authentications.accept(feed.image());
         upToDate = upToDate || log.isUpToDate(endOffset);
         boolean shown = upToDate && feed.publish();
         if (shown || kraftVersion != log.kraftVersion()) {

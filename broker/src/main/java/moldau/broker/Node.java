@@ -57,7 +57,7 @@ public final class Node {
     private final ClusterFeed feed;
     private final LocalChannel channel;
     private final Elsewhere elsewhere;
-    private final NodeListeners doors;
+    private final NodeListeners listeners;
     private final Guards guards;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> broken = new CompletableFuture<>();
@@ -76,7 +76,7 @@ public final class Node {
         this.home = home;
         this.loop = world.loops().controller();
         this.guards = guards;
-        this.doors = new NodeListeners(guards, socketBuffers(settings.settings()));
+        this.listeners = new NodeListeners(guards, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
@@ -87,9 +87,9 @@ public final class Node {
                 : BrokerSettings.UNSTABLE_API_VERSIONS_ENABLE));
         this.broker = settings.isBroker() ? newBroker(features) : null;
         this.listenerChanges = broker == null ? null
-                : new ListenerChanges(world, settings, guards, doors, broker, this::movedTo);
+                : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo);
         this.feed = broker == null ? ClusterFeed.ofController(loop)
-                : new ClusterFeed(loop, broker.shards(), broker.holdings());
+                : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
                 elsewhere, this::heard);
@@ -227,13 +227,13 @@ public final class Node {
     }
 
     private void startController() {
-        controller.open(doors);
+        controller.open(listeners);
         loop.insist(controller::start);
     }
 
     private void startBroker() {
         broker.start();
-        openDoorsWithoutPort();
+        openListenersWithoutPort();
         Membership member = newMembership();
         membership = member;
         loop.insist(() -> {
@@ -249,7 +249,7 @@ public final class Node {
             if (broker.dirs().has(each.disk().dir())) ids.add(each.id());
         }
         var registration = Advertised.registration(settings, home.clusterId(),
-                Uuid.random(world.random().bits(), world.random().bits()), ids, doors.open(),
+                Uuid.random(world.random().bits(), world.random().bits()), ids, listeners.open(),
                 home.previousEpoch(), all.find(BrokerSettings.BROKER_RACK).orElse(null));
         return new Membership(registration, elsewhere.controller(), loop, world.clock(),
                 new Membership.Pace(all.get(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS),
@@ -259,7 +259,7 @@ public final class Node {
 
     /// Where the system chooses the port it must be known before we register; such a listener closes
     /// whoever comes before the node is ready.
-    private void openDoorsWithoutPort() {
+    private void openListenersWithoutPort() {
         for (Listener each : settings.listeners()) {
             if (each.at().port() == 0) open(each);
         }
@@ -280,20 +280,20 @@ public final class Node {
 
     private void open(Listener listener) {
         if (settings.controllerListeners().contains(listener)) return;
-        doors.open(listener.name(), listener.at(), broker.house());
+        listeners.open(listener.name(), listener.at(), broker.backend());
     }
 
     /// What the cluster knows from now on. On the controller's loop.
     private void heard(ClusterImage image) {
-        guards.entrances().image(image);
+        guards.authentications().image(image);
         if (listenerChanges != null && ready.isDone()) listenerChanges.look(image);
     }
 
     /// Others are told where this broker listens, but not of what could not be opened.
     private void movedTo(NodeSettings wanted) {
-        List<BoundListener> open = doors.open();
+        List<BoundListener> open = listeners.open();
         membership.movedTo(Advertised.listeners(wanted, open).stream()
-                .filter(each -> open.stream().anyMatch(door -> door.name().equals(each.name()))).toList());
+                .filter(each -> open.stream().anyMatch(listener -> listener.name().equals(each.name()))).toList());
     }
 
     private void refused(short error, String why) {
@@ -331,8 +331,8 @@ public final class Node {
     }
 
     /// Open listeners with their real ports.
-    public List<BoundListener> doors() {
-        return doors.open();
+    public List<BoundListener> listeners() {
+        return listeners.open();
     }
 
     /// What this node knows of the cluster. On the controller's loop, or where nothing else runs.
@@ -401,7 +401,7 @@ public final class Node {
         long epoch = brokerEpoch();
         boolean handOver = settings.settings().get(QuorumSettings.CONTROLLED_SHUTDOWN_ENABLE);
         loop.insist(() -> membership.leave(handOver ? HAND_OVER_MS_MAX : 0, () -> {
-            doors.close();
+            listeners.close();
             broker.stop(logs -> stopMetadata(() -> {
                 if (metadataLog.isBroken()) stopped.run();
                 else broker.markClean(logs, epoch, stopped);
@@ -411,7 +411,7 @@ public final class Node {
 
     /// On the controller's loop.
     private void stopMetadata(Task stopped) {
-        doors.close();
+        listeners.close();
         if (controller != null) controller.stop();
         metadataLog.close(() -> {
             elsewhere.close();

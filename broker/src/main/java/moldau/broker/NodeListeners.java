@@ -29,11 +29,11 @@ final class NodeListeners {
     /// Who is behind a listener.
     ///
     /// @param admission decides who may come in
-    /// @param conversations by [Loop#index] of `loops`
-    record House(boolean isController, Admission admission, Loop[] loops, ClientConnections[] conversations) {
-        Network.Connection.Events welcome(BoundListener door, Endpoint peer) {
+    /// @param connections by [Loop#index] of `loops`
+    record Backend(boolean isController, Admission admission, Loop[] loops, ClientConnections[] connections) {
+        Network.Connection.Events welcome(BoundListener listener, Endpoint peer) {
             for (int i = 0; i < loops.length; i++) {
-                if (loops[i].isCurrent()) return conversations[i].welcome(door, peer);
+                if (loops[i].isCurrent()) return connections[i].welcome(listener, peer);
             }
             throw new AssertionError("accepted off the loops");
         }
@@ -42,42 +42,44 @@ final class NodeListeners {
     /// Opens one listener.
     ///
     /// @throws moldau.base.fault.NetworkFault if the address cannot be had
-    BoundListener open(String name, Endpoint at, House house) {
-        var doorkeeper = new Doorkeeper(name, house);
-        Network.Listener listener = guards.networks().of(name).listen(at, house.loops(), buffers, doorkeeper);
-        var door = new BoundListener(name, listener.endpoint(), house.isController(), guards.entrances().of(name));
-        doorkeeper.door.set(door);
-        listening.put(name, listener);
-        open.add(door);
-        return door;
+    BoundListener open(String name, Endpoint at, Backend backend) {
+        var acceptor = new Acceptor(name, backend);
+        Network.Listener socket = guards.networks().of(name).listen(at, backend.loops(), buffers, acceptor);
+        var listener = new BoundListener(name, socket.endpoint(), backend.isController(),
+                guards.authentications().of(name));
+        acceptor.listener.set(listener);
+        listening.put(name, socket);
+        open.add(listener);
+        return listener;
     }
 
     /// Decides on who comes by one listener.
-    private record Doorkeeper(String name, House house, AtomicReference<BoundListener> door) implements Network.Accept {
-        Doorkeeper(String name, House house) {
-            this(name, house, new AtomicReference<>());
+    private record Acceptor(String name, Backend backend,
+            AtomicReference<BoundListener> listener) implements Network.Accept {
+        Acceptor(String name, Backend backend) {
+            this(name, backend, new AtomicReference<>());
         }
 
         @Override
         public long pauseNanos() {
-            return house.admission.waitNanos(name);
+            return backend.admission.waitNanos(name);
         }
 
         @Override
         public boolean admits(Endpoint peer) {
-            return house.admission.enters(name, peer);
+            return backend.admission.enters(name, peer);
         }
 
         @Override
         public void lost(Endpoint peer) {
-            house.admission.leaves(name, peer);
+            backend.admission.leaves(name, peer);
         }
 
         /// The port is known only once we listen: whoever comes before that is closed and comes again.
         @Override
         public Network.Connection.Events accepted(Endpoint peer) {
-            BoundListener through = door.get();
-            return through == null ? null : house.welcome(through, peer);
+            BoundListener through = listener.get();
+            return through == null ? null : backend.welcome(through, peer);
         }
     }
 
@@ -87,8 +89,8 @@ final class NodeListeners {
 
     /// Nobody new comes in by this one.
     void close(String name) {
-        Network.Listener listener = listening.remove(name);
-        if (listener != null) listener.close();
+        Network.Listener socket = listening.remove(name);
+        if (socket != null) socket.close();
         open.removeIf(each -> each.name().equals(name));
     }
 

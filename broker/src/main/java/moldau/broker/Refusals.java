@@ -11,7 +11,7 @@ final class Refusals {
 
     private Refusals() {}
 
-    static void log(ClientConnection conversation, String why) {
-        if (LOG.isInfoEnabled()) LOG.info("Closing the connection of {}: {}", conversation.peer(), Printable.of(why));
+    static void log(ClientConnection client, String why) {
+        if (LOG.isInfoEnabled()) LOG.info("Closing the connection of {}: {}", client.peer(), Printable.of(why));
     }
 }

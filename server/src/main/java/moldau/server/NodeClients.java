@@ -228,7 +228,7 @@ final class NodeClients {
     private String address(Listener listener, Node node, boolean bySocket) {
         String bound = "";
         int port = 0;
-        for (BoundListener each : node.doors()) {
+        for (BoundListener each : node.listeners()) {
             if (!each.name().equals(listener.name())) continue;
             bound = each.bound().toString();
             port = each.bound().port();

@@ -120,7 +120,7 @@ public final class Server implements AutoCloseable {
 
     /// Where its first listener for clients is bound, as `host:port`; empty for a controller alone.
     public String bootstrapServers() {
-        for (var each : node.doors()) if (!each.controller()) return each.bound().toString();
+        for (var each : node.listeners()) if (!each.controller()) return each.bound().toString();
         return "";
     }
 

@@ -63,7 +63,7 @@ public final class Access {
 
     /// Whether a controller is asked and not a broker.
     boolean isAtController() {
-        return request.door().controller();
+        return request.listener().controller();
     }
 
     boolean may(AclOperation operation, ResourceType type, String name) {

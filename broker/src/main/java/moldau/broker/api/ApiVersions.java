@@ -56,7 +56,7 @@ public final class ApiVersions implements Handler {
                 responder.send(ApiVersionsResponse.DEFAULT.withErrorCode(Errors.INVALID_REQUEST)::write);
                 return;
             }
-            request.conversation().software(new ClientConnection.Software(
+            request.client().software(new ClientConnection.Software(
                     body.clientSoftwareName(), body.clientSoftwareVersion()));
             if (request.version() >= ADDRESSED && addressed
                     && !isUs.test(body.clusterId(), body.nodeId())) {

@@ -38,7 +38,7 @@ public final class DescribeCluster implements Handler {
         }
         ClusterImage image = shards.on(request.loop()).image();
         responder.send(new DescribeClusterResponse(0, Errors.NONE, null, BROKERS, clusterId, nodeId,
-                brokers(image, request.door().name(), body.includeFencedBrokers()), operations)::write);
+                brokers(image, request.listener().name(), body.includeFencedBrokers()), operations)::write);
     }
 
     /// The answer to who asked for nodes of another kind than this listener tells of.

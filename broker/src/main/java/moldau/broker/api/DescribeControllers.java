@@ -46,7 +46,7 @@ final class DescribeControllers implements Handler {
                 : AuthorizedOperations.OMITTED;
         responder.send(new DescribeClusterResponse(0, Errors.NONE, null,
                 DescribeCluster.CONTROLLERS, clusterId, leaderId.getAsInt(),
-                controllers(request.door().name()), operations)::write);
+                controllers(request.listener().name()), operations)::write);
     }
 
     private List<DescribeClusterResponse.Broker> controllers(String listener) {

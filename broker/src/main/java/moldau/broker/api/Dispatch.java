@@ -29,7 +29,7 @@ public final class Dispatch implements Apis {
         Handler handler = handlers[request.api().key()];
         if (handler == null) {
             throw new Malformed(request.api().apiName() + " is not offered on listener "
-                    + request.door().name());
+                    + request.listener().name());
         }
         try {
             handler.handle(request, responder);

@@ -68,7 +68,7 @@ public final class FindCoordinator implements Handler {
         BrokerImage leader = partition.hasLeader() ? image.broker(partition.leader()) : null;
         BrokerImage.Listener at = leader == null || leader.fenced()
                 ? null
-                : leader.listener(request.door().name());
+                : leader.listener(request.listener().name());
         if (at == null) return none(key, Errors.COORDINATOR_NOT_AVAILABLE, null);
         return new Coordinator(key, leader.id(), at.host(), at.port(), Errors.NONE, "");
     }

@@ -40,7 +40,7 @@ final class ListConfigResources implements Handler {
         var found = new ArrayList<ListConfigResourcesResponse.ConfigResource>();
         for (byte type : TYPES) {
             if (!wanted.contains(type)) continue;
-            for (String name : names(image, type, request.door().name())) {
+            for (String name : names(image, type, request.listener().name())) {
                 found.add(new ListConfigResourcesResponse.ConfigResource(name, type));
             }
         }

@@ -44,7 +44,7 @@ public final class Metadata implements Handler {
             return;
         }
         ClusterImage image = shards.on(request.loop()).image();
-        String listener = request.door().name();
+        String listener = request.listener().name();
         responder.send(new MetadataResponse(
                 0,
                 brokers(image, listener),
@@ -95,7 +95,7 @@ public final class Metadata implements Handler {
     private List<MetadataResponse.Topic> topics(Request request, MetadataRequest body, ClusterImage image) {
         boolean all = body.topics() == null || request.version() == 0 && body.topics().isEmpty();
         var found = new ArrayList<MetadataResponse.Topic>();
-        var view = new View(image, request.door().name(), request.version(),
+        var view = new View(image, request.listener().name(), request.version(),
                 body.includeTopicAuthorizedOperations());
         if (all) {
             for (var entry : image.topics()) found.add(view.topic(entry.getValue()));

@@ -53,7 +53,7 @@ final class ProduceAnswers {
         PartitionImage partition = image.partition(part.topic().id(), part.index());
         if (partition == null) return ProduceResponse.Leader.DEFAULT;
         BrokerImage leader = partition.hasLeader() ? image.broker(partition.leader()) : null;
-        BrokerImage.Listener at = leader == null ? null : leader.listener(request.door().name());
+        BrokerImage.Listener at = leader == null ? null : leader.listener(request.listener().name());
         if (at != null) {
             var node = new ProduceResponse.Node(leader.id(), at.host(), at.port(), leader.rack());
             if (!nodes.contains(node)) nodes.add(node);

@@ -119,8 +119,8 @@ final class Telemetry {
             String value = switch (each.substring(0, equals).strip()) {
                 case "client_instance_id" -> instance.toString();
                 case "client_id" -> request.clientId() == null ? "" : request.clientId();
-                case "client_software_name" -> request.conversation().software().name();
-                case "client_software_version" -> request.conversation().software().version();
+                case "client_software_name" -> request.client().software().name();
+                case "client_software_version" -> request.client().software().version();
                 case "client_source_address" -> request.peer().host();
                 default -> Integer.toString(request.peer().port());
             };

@@ -12,7 +12,7 @@ import moldau.base.fault.Malformed;
 import moldau.wire.conversation.FrameReader;
 import moldau.wire.message.Api;
 
-/// One client's conversation: requests in order, answers in the same order.
+/// One client's connection: requests in order, answers in the same order.
 ///
 /// Kafka handles one request of a connection at a time, and clients rely on the order. So do we,
 /// with one exception that nobody can tell but by its speed: a Produce may start while earlier
@@ -23,14 +23,14 @@ public final class ClientConnection implements Connection.Events {
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
     static final long UNSENT_BYTES_MAX = 8 << 20;
 
-    private final BoundListener door;
+    private final BoundListener listener;
     private final Endpoint peer;
     private final ClientConnections all;
     private final FrameReader frames;
     private final Clock clock;
-    private final ArrayDeque<Owed> owed = new ArrayDeque<>(4);
+    private final ArrayDeque<PendingResponse> owed = new ArrayDeque<>(4);
     /// Answers that have left and are not all in the kernel.
-    private final ArrayDeque<Owed> leaving = new ArrayDeque<>(4);
+    private final ArrayDeque<PendingResponse> leaving = new ArrayDeque<>(4);
     private Connection connection;
     private Software software = Software.UNKNOWN;
     private Principal principal = Principal.ANONYMOUS;
@@ -54,13 +54,13 @@ public final class ClientConnection implements Connection.Events {
         static final Software UNKNOWN = new Software("unknown", "unknown");
     }
 
-    ClientConnection(BoundListener door, Endpoint peer, ClientConnections all, Buffers buffers, Clock clock) {
-        this.door = door;
+    ClientConnection(BoundListener listener, Endpoint peer, ClientConnections all, Buffers buffers, Clock clock) {
+        this.listener = listener;
         this.peer = peer;
         this.all = all;
         this.clock = clock;
-        this.login = door.entrance().login(this);
-        int frameBytesMax = login == null ? all.limits().frameBytesMax() : door.entrance().frameBytesMax();
+        this.login = listener.authentication().login(this);
+        int frameBytesMax = login == null ? all.limits().frameBytesMax() : listener.authentication().frameBytesMax();
         this.frames = new FrameReader(buffers, frameBytesMax, new FrameReader.Sink() {
             @Override
             public boolean frame(ByteBuffer frame) {
@@ -82,8 +82,8 @@ public final class ClientConnection implements Connection.Events {
         return peer;
     }
 
-    BoundListener door() {
-        return door;
+    BoundListener listener() {
+        return listener;
     }
 
     public Software software() {
@@ -154,7 +154,7 @@ public final class ClientConnection implements Connection.Events {
     }
 
     private void recognize(String subject) {
-        Principal certified = door.entrance().certified(subject);
+        Principal certified = listener.authentication().certified(subject);
         if (certified != null) {
             principal = certified;
             return;
@@ -193,7 +193,7 @@ public final class ClientConnection implements Connection.Events {
     private void allBegun() {
         if (owed.isEmpty() || owed.peekLast().isBegun) return;
         long now = clock.nowNanos();
-        for (Owed each : owed) if (!each.isBegun) each.begun(now);
+        for (PendingResponse each : owed) if (!each.isBegun) each.begun(now);
     }
 
     /// Asked again when buffers may have come back.
@@ -204,7 +204,7 @@ public final class ClientConnection implements Connection.Events {
     @Override
     public void onSent(Connection it) {
         lastActiveNanos = clock.nowNanos();
-        Owed sent;
+        PendingResponse sent;
         while ((sent = leaving.poll()) != null) sent.count(lastActiveNanos);
         resume();
     }
@@ -247,7 +247,7 @@ public final class ClientConnection implements Connection.Events {
     public void onClosed(Connection it, Connection.Reason reason) {
         closed = true;
         frames.close();
-        for (Owed each : owed) each.drop();
+        for (PendingResponse each : owed) each.drop();
         owed.clear();
         leaving.clear();
         all.closed(this);
@@ -274,7 +274,7 @@ public final class ClientConnection implements Connection.Events {
             return true;
         }
         Request request = RequestHeaders.read(this, frame, clock.nowNanos());
-        var mine = new Owed(request);
+        var mine = new PendingResponse(request);
         owed.addLast(mine);
         if (request.api() != Api.PRODUCE) othersOwed++;
         if (login == null) all.apis().handle(request, mine);
@@ -317,7 +317,7 @@ public final class ClientConnection implements Connection.Events {
 
     /// Sends what is answered at the head of the queue.
     private void flush(long nowNanos) {
-        Owed first;
+        PendingResponse first;
         while ((first = owed.peekFirst()) != null && first.answered) {
             owed.pollFirst();
             if (first.request.api() != Api.PRODUCE) othersOwed--;
@@ -336,7 +336,7 @@ public final class ClientConnection implements Connection.Events {
     }
 
     /// An answer that is owed, in the order of the requests.
-    private final class Owed implements Responder {
+    private final class PendingResponse implements Responder {
         private final Request request;
         private boolean answered;
         private Object[] pieces;
@@ -347,7 +347,7 @@ public final class ClientConnection implements Connection.Events {
         private long answeredNanos;
         private long leftNanos;
 
-        Owed(Request request) {
+        PendingResponse(Request request) {
             this.request = request;
         }
 

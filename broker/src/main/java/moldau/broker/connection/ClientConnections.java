@@ -12,7 +12,7 @@ import moldau.base.Network.Connection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All conversations of one loop: what they share, and the broom that closes the silent ones.
+/// All connections of one loop: what they share, and the broom that closes the silent ones.
 public final class ClientConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnections.class);
     private static final long SWEEP_NANOS = 1_000_000_000L;
@@ -50,12 +50,12 @@ public final class ClientConnections {
         loop.at(clock.nowNanos() + SWEEP_NANOS, this::sweep);
     }
 
-    /// A new connection came in by `door`.
-    public Connection.Events welcome(BoundListener door, Endpoint peer) {
-        return stopped ? null : new ClientConnection(door, peer, this, loop.buffers(), clock);
+    /// A new connection came in by `listener`.
+    public Connection.Events welcome(BoundListener listener, Endpoint peer) {
+        return stopped ? null : new ClientConnection(listener, peer, this, loop.buffers(), clock);
     }
 
-    /// Closes all conversations; new ones are not welcome.
+    /// Closes all connections; new ones are not welcome.
     public void stop() {
         stopped = true;
         for (ClientConnection each : new ArrayList<>(open)) each.close();
@@ -63,7 +63,7 @@ public final class ClientConnections {
 
     /// Closes who came by a listener that is no more. On the loop.
     public void closeThrough(String listener) {
-        for (ClientConnection each : new ArrayList<>(open)) if (each.door().name().equals(listener)) each.close();
+        for (ClientConnection each : new ArrayList<>(open)) if (each.listener().name().equals(listener)) each.close();
     }
 
     public int count() {
@@ -100,7 +100,7 @@ public final class ClientConnections {
     void closed(ClientConnection it) {
         open.remove(it);
         connections.went(it);
-        admission.leaves(it.door().name(), it.peer());
+        admission.leaves(it.listener().name(), it.peer());
     }
 
     void refused(ClientConnection it, String why) {
@@ -141,7 +141,7 @@ public final class ClientConnections {
     /// Closes who has been silent longest, for those who have to come in although the house is full.
     private void makeRoom() {
         List<ClientConnection> silent = open.stream()
-                .filter(each -> each.isSilent() && !admission.isSpared(each.door().name()))
+                .filter(each -> each.isSilent() && !admission.isSpared(each.listener().name()))
                 .sorted(Comparator.comparingLong(ClientConnection::lastActiveNanos)).toList();
         for (ClientConnection each : silent) {
             if (!admission.takeSurplus()) return;

@@ -32,7 +32,7 @@ final class ConnectionMeters {
     }
 
     private OfListener of(ClientConnection it) {
-        return byListener.computeIfAbsent(it.door().name(), _ -> new OfListener());
+        return byListener.computeIfAbsent(it.listener().name(), _ -> new OfListener());
     }
 
     void came(ClientConnection it) {

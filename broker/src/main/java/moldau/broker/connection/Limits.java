@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 
-/// Bounds of one conversation.
+/// Bounds of one connection.
 ///
 /// However long a frame or an answer takes on a slow link, the connection stays while any byte of it moves.
 /// The guards are against those who stop in the middle, for they hold memory.

@@ -10,7 +10,7 @@ public interface ListenerAuthentication {
         }
 
         @Override
-        public Login login(ClientConnection conversation) {
+        public Login login(ClientConnection client) {
             return null;
         }
 
@@ -24,7 +24,7 @@ public interface ListenerAuthentication {
     Principal certified(String subject);
 
     /// Who answers a new connection until it has logged in ([ClientConnection#letIn]); null where nobody has to.
-    Login login(ClientConnection conversation);
+    Login login(ClientConnection client);
 
     /// The largest request of those who have not (T1).
     int frameBytesMax();

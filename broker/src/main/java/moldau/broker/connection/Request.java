@@ -11,7 +11,7 @@ import moldau.wire.message.Api;
 /// The body lies in the frame, which is borrowed until the handler returns. A handler that needs it
 /// longer decodes it first, or copies it.
 public final class Request {
-    private final ClientConnection conversation;
+    private final ClientConnection client;
     private final Api api;
     private final short version;
     private final int correlationId;
@@ -24,15 +24,15 @@ public final class Request {
     private boolean byFollower;
 
     Request(
-            ClientConnection conversation, Api api, short version, int correlationId, String clientId,
+            ClientConnection client, Api api, short version, int correlationId, String clientId,
             ByteBuffer body, long arrivedNanos) {
-        this(conversation, api, version, correlationId, clientId, body, arrivedNanos, null);
+        this(client, api, version, correlationId, clientId, body, arrivedNanos, null);
     }
 
     private Request(
-            ClientConnection conversation, Api api, short version, int correlationId, String clientId,
+            ClientConnection client, Api api, short version, int correlationId, String clientId,
             ByteBuffer body, long arrivedNanos, Asker passedOn) {
-        this.conversation = conversation;
+        this.client = client;
         this.api = api;
         this.version = version;
         this.correlationId = correlationId;
@@ -44,7 +44,7 @@ public final class Request {
 
     /// As this one, with another body: what is left of it when a part was answered elsewhere.
     public Request with(ByteBuffer body) {
-        return new Request(conversation, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
+        return new Request(client, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
     }
 
     /// It is by somebody who may not read every topic. Said before it is handled.
@@ -70,14 +70,14 @@ public final class Request {
     /// @param asker whose it is, and from where
     /// @throws moldau.base.fault.Malformed if it is none that may come by this listener
     public Request enclosed(ByteBuffer data, Asker asker) {
-        Request inner = RequestHeaders.read(conversation, data, arrivedNanos);
-        return new Request(conversation, inner.api, inner.version, inner.correlationId, inner.clientId,
+        Request inner = RequestHeaders.read(client, data, arrivedNanos);
+        return new Request(client, inner.api, inner.version, inner.correlationId, inner.clientId,
                 inner.body, arrivedNanos, asker);
     }
 
     /// Whose it is: who sent it, or on whose behalf a broker did.
     public Principal principal() {
-        return passedOn != null ? passedOn.principal() : conversation.principal();
+        return passedOn != null ? passedOn.principal() : client.principal();
     }
 
     /// The address that [#principal] asks from, as sockets write it.
@@ -87,7 +87,7 @@ public final class Request {
 
     /// Who asks, for the controller.
     public Asker asker() {
-        return passedOn != null ? passedOn : new Asker(principal(), host(), door().controller());
+        return passedOn != null ? passedOn : new Asker(principal(), host(), listener().controller());
     }
 
     public Api api() {
@@ -127,20 +127,20 @@ public final class Request {
 
     /// The connection's loop: where the answer must be given.
     public Loop loop() {
-        return conversation.loop();
+        return client.loop();
     }
 
     public Endpoint peer() {
-        return conversation.peer();
+        return client.peer();
     }
 
     /// The listener the client came in by.
-    public BoundListener door() {
-        return conversation.door();
+    public BoundListener listener() {
+        return client.listener();
     }
 
     /// What lives as long as the connection.
-    public ClientConnection conversation() {
-        return conversation;
+    public ClientConnection client() {
+        return client;
     }
 }

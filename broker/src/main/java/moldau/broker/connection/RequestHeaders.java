@@ -24,9 +24,9 @@ final class RequestHeaders {
         int correlationId = in.int32();
         if (!Api.isKnown(key)) throw new Malformed("unknown api key " + key);
         Api api = Api.of(key);
-        BoundListener door = from.door();
-        boolean offered = door.controller() ? api.onController() : api.onBroker();
-        if (!offered) throw new Malformed(api + " is not offered on listener " + door.name());
+        BoundListener listener = from.listener();
+        boolean offered = listener.controller() ? api.onController() : api.onBroker();
+        if (!offered) throw new Malformed(api + " is not offered on listener " + listener.name());
         boolean known = api.supports(version);
         if (!known && api != Api.API_VERSIONS) {
             throw new Malformed(api + " has no version " + version + " here");

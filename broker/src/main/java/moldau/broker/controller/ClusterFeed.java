@@ -17,7 +17,7 @@ import moldau.wire.record.MetadataRecord;
 public final class ClusterFeed {
     private final Loop loop;
     private final Shards shards;
-    private final AssignedPartitions[] holdings;
+    private final AssignedPartitions[] assigned;
     private final ClusterFold fold = new ClusterFold(ClusterImage.EMPTY);
     private final ElectionMeters elections = new ElectionMeters();
     private final int[] appliedBy;
@@ -40,13 +40,13 @@ public final class ClusterFeed {
         return new ClusterFeed(loop, null, new AssignedPartitions[0]);
     }
 
-    /// @param holdings one for each shard
-    public ClusterFeed(Loop loop, Shards shards, AssignedPartitions[] holdings) {
+    /// @param assigned one for each shard
+    public ClusterFeed(Loop loop, Shards shards, AssignedPartitions[] assigned) {
         this.loop = loop;
         this.shards = shards;
-        this.holdings = holdings;
-        this.appliedBy = new int[holdings.length];
-        for (AssignedPartitions _ : holdings) untold.add(new ArrayDeque<>(2));
+        this.assigned = assigned;
+        this.appliedBy = new int[assigned.length];
+        for (AssignedPartitions _ : assigned) untold.add(new ArrayDeque<>(2));
     }
 
     /// A snapshot was loaded: what it holds replaces everything.
@@ -80,15 +80,15 @@ public final class ClusterFeed {
         }
         elections.saw(delta);
         int sequence = ++published;
-        if (holdings.length == 0) {
+        if (assigned.length == 0) {
             applied = sequence;
             appliedOffset = offset;
         } else {
             unapplied.add(new Published(sequence, offset));
         }
-        for (int i = 0; i < holdings.length; i++) {
+        for (int i = 0; i < assigned.length; i++) {
             int index = i;
-            AssignedPartitions of = holdings[i];
+            AssignedPartitions of = assigned[i];
             untold.get(i).add(() -> of.apply(delta, offset, () -> report(index, sequence)));
             tell(i);
         }

@@ -28,7 +28,7 @@ public final class TransactionCoordinators implements Component {
 
     private final Shard shard;
     private final ProducerIds producerIds;
-    private final MarkerSender announcements;
+    private final MarkerSender markers;
     private final Coordinators<TransactionRecord, TransactionCoordinator> coordinators;
 
     /// Asks one coordinator.
@@ -45,7 +45,7 @@ public final class TransactionCoordinators implements Component {
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         this.producerIds = producerIds;
-        this.announcements = new MarkerSender(shard, teller);
+        this.markers = new MarkerSender(shard, teller);
         this.coordinators = new Coordinators<>(CoordinatorTopics.TRANSACTIONS, new Format(shard), () -> {
             var machine = new TransactionCoordinator(limits);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
@@ -55,7 +55,7 @@ public final class TransactionCoordinators implements Component {
 
     @Override
     public void leads(Partition partition) {
-        coordinators.leads(partition, announcements::follow);
+        coordinators.leads(partition, markers::follow);
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class TransactionCoordinators implements Component {
 
     @Override
     public void applied(ClusterDelta delta) {
-        announcements.applied();
+        markers.applied();
     }
 
     /// Asks the coordinator of a partition; the reply comes on this shard's loop.

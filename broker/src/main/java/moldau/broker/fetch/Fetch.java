@@ -106,7 +106,7 @@ public final class Fetch {
                 waitNanos > 0 && body.minBytes() > 0);
         FetchSession session = answer.session();
         if (session != null && session.waiting != null) session.waiting.giveWay();
-        String listener = request.door().name();
+        String listener = request.listener().name();
         var reading = new Reading(terms, home.loop(), asked, shards, () -> {
             if (session != null) session.waiting = null;
             List<Asked> told = told(answer);

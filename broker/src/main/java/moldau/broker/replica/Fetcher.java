@@ -113,11 +113,11 @@ final class Fetcher {
             case Cut.None _ -> {
                 return;
             }
-            case Cut.To(long offset) -> all.holdings().later(partition.truncateTo(offset));
+            case Cut.To(long offset) -> all.assigned().later(partition.truncateTo(offset));
             case Cut.Anew(long offset) ->
-                all.holdings().later(partition.truncateFully(offset));
+                all.assigned().later(partition.truncateFully(offset));
         }
-        all.holdings().wasCut(partition);
+        all.assigned().wasCut(partition);
     }
 
     /// The leader answers.

@@ -18,7 +18,7 @@ import moldau.wire.conversation.Link;
 public final class Fetchers implements Component {
     private final Self self;
     private final Shard shard;
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private final CopyRules rules;
     private final Link.Way way;
     private final IntSupplier perLeader;
@@ -33,10 +33,10 @@ public final class Fetchers implements Component {
     public record Self(int id, LongSupplier epoch, String listener, Network network) {}
 
     /// @param perLeader fetchers of this shard for one leader now, as configured
-    public Fetchers(Self self, Shard shard, AssignedPartitions holdings, CopyRules rules, IntSupplier perLeader) {
+    public Fetchers(Self self, Shard shard, AssignedPartitions assigned, CopyRules rules, IntSupplier perLeader) {
         this.self = self;
         this.shard = shard;
-        this.holdings = holdings;
+        this.assigned = assigned;
         this.rules = rules;
         this.perLeader = perLeader;
         this.count = perLeader.getAsInt();
@@ -103,8 +103,8 @@ public final class Fetchers implements Component {
         return shard;
     }
 
-    AssignedPartitions holdings() {
-        return holdings;
+    AssignedPartitions assigned() {
+        return assigned;
     }
 
     CopyRules rules() {

@@ -53,7 +53,7 @@ public final class Authentications {
 
     /// @throws SettingsRefused if it is to ask for a log-in and cannot
     void add(World world, Listener listener, Settings all) {
-        byName.put(listener.name(), entrance(world, listener, all));
+        byName.put(listener.name(), authentication(world, listener, all));
     }
 
     /// What stands behind a listener.
@@ -70,12 +70,12 @@ public final class Authentications {
         }
 
         @Override
-        public Login login(ClientConnection conversation) {
-            return mechanisms.isEmpty() ? null : new SaslLogin(conversation, mechanisms, terms, work);
+        public Login login(ClientConnection client) {
+            return mechanisms.isEmpty() ? null : new SaslLogin(client, mechanisms, terms, work);
         }
     }
 
-    private ListenerAuthentication entrance(World world, Listener listener, Settings all) {
+    private ListenerAuthentication authentication(World world, Listener listener, Settings all) {
         if (listener.protocol() == SecurityProtocol.PLAINTEXT) return ListenerAuthentication.OPEN;
         Settings own = ListenerSettings.of(all, listener.name());
         boolean isSasl = listener.protocol() != SecurityProtocol.SSL;

@@ -13,14 +13,14 @@ public final class Guards {
 
     private final World world;
     private final ListenerNetworks networks;
-    private final Authentications entrances;
+    private final Authentications authentications;
     private Supplier<Settings> now;
     private boolean isWatching;
 
-    private Guards(World world, ListenerNetworks networks, Authentications entrances) {
+    private Guards(World world, ListenerNetworks networks, Authentications authentications) {
         this.world = world;
         this.networks = networks;
-        this.entrances = entrances;
+        this.authentications = authentications;
     }
 
     /// As the settings ask for. Blocks: keys and certificates are read.
@@ -40,14 +40,14 @@ public final class Guards {
 
     /// The same for listeners that were added since. On the controller's loop.
     public void watchMore() {
-        if (isWatching || !networks.wantsLooking() && !entrances.wantsLooking()) return;
+        if (isWatching || !networks.wantsLooking() && !authentications.wantsLooking()) return;
         isWatching = true;
         Loop loop = world.loops().controller();
         loop.at(world.clock().nowNanos() + LOOK_NANOS, () -> {
             Settings effective = now.get();
             world.work().run(this, () -> {
                 networks.look(effective);
-                entrances.look();
+                authentications.look();
             }, loop, failure -> {
                 isWatching = false;
                 if (failure != null) throw failure;
@@ -60,7 +60,7 @@ public final class Guards {
     ///
     /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
     public void add(Listener listener, Settings all) {
-        entrances.add(world, listener, all);
+        authentications.add(world, listener, all);
         networks.add(all, listener);
     }
 
@@ -73,7 +73,7 @@ public final class Guards {
         return networks;
     }
 
-    public Authentications entrances() {
-        return entrances;
+    public Authentications authentications() {
+        return authentications;
     }
 }

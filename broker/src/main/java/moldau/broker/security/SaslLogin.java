@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class SaslLogin implements ListenerAuthentication.Login {
     private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
 
-    private final ClientConnection conversation;
+    private final ClientConnection client;
     private final Map<String, Supplier<Exchange>> mechanisms;
     private final Terms terms;
     private final Work work;
@@ -47,8 +47,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
-    SaslLogin(ClientConnection conversation, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work) {
-        this.conversation = conversation;
+    SaslLogin(ClientConnection client, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work) {
+        this.client = client;
         this.mechanisms = mechanisms;
         this.terms = terms;
         this.work = work;
@@ -66,7 +66,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
             body.expectEnd();
             prove(asked, responder);
         } else if (request.api() == Api.API_VERSIONS) {
-            conversation.turnAway(responder,
+            client.turnAway(responder,
                     ApiVersionsResponse.DEFAULT.withErrorCode(Errors.ILLEGAL_SASL_STATE)::write, terms.delayMs(),
                     "ApiVersions between SaslHandshake and SaslAuthenticate");
         } else {
@@ -83,17 +83,17 @@ final class SaslLogin implements ListenerAuthentication.Login {
         List<String> offered = new ArrayList<>(mechanisms.keySet());
         Supplier<Exchange> chosen = mechanisms.get(asked.mechanism());
         if (chosen == null) {
-            conversation.turnAway(responder,
+            client.turnAway(responder,
                     new SaslHandshakeResponse(Errors.UNSUPPORTED_SASL_MECHANISM, offered)::write, terms.delayMs(),
                     "it wants to log in by " + Printable.escape(asked.mechanism()) + ", which is not offered here");
-        } else if (request.version() == 0 && conversation.isIn()) {
-            conversation.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
+        } else if (request.version() == 0 && client.isIn()) {
+            client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
                     terms.delayMs(), "it repeats its log-in as clients before Kafka 1.0 could not");
         } else {
             exchange = chosen.get();
             isBare = request.version() == 0;
             if (isBare && exchange.lane() != null) {
-                conversation.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
+                client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
                         terms.delayMs(), "it logs in by " + asked.mechanism() + " as clients before Kafka 1.0 do");
                 return;
             }
@@ -109,14 +109,14 @@ final class SaslLogin implements ListenerAuthentication.Login {
     @Override
     public void handleBare(byte[] proof) {
         switch (said(exchange, proof)) {
-            case Exchange.Said.Challenge(byte[] bytes) -> conversation.sendBare(bytes);
+            case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(bytes);
             case Exchange.Said.Proved proved -> {
                 exchange = null;
                 isBare = false;
-                conversation.letIn(proved.principal(), lifetimeMs(proved));
-                conversation.sendBare(proved.bytes());
+                client.letIn(proved.principal(), lifetimeMs(proved));
+                client.sendBare(proved.bytes());
             }
-            case Exchange.Said.Refused(String why) -> conversation.turnAway(terms.delayMs(), why);
+            case Exchange.Said.Refused(String why) -> client.turnAway(terms.delayMs(), why);
         }
     }
 
@@ -128,10 +128,10 @@ final class SaslLogin implements ListenerAuthentication.Login {
             return;
         }
         var said = new AtomicReference<Exchange.Said>();
-        work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), conversation.loop(), failure -> {
+        work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), client.loop(), failure -> {
             // Strangers must not bring a node down by what the JDK stumbles over.
             if (failure != null) LOG.error("A log-in could not be judged", failure);
-            if (conversation.isClosed()) return;
+            if (client.isClosed()) return;
             answer(failure == null ? said.get() : new Exchange.Said.Refused("Authentication failed"), responder);
         });
     }
@@ -155,13 +155,13 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     private void letIn(Exchange.Said.Proved proved, Responder responder) {
         exchange = null;
-        if (conversation.isIn() && !conversation.principal().equals(proved.principal())) {
+        if (client.isIn() && !client.principal().equals(proved.principal())) {
             refuse(responder, "Cannot change principals during re-authentication from "
-                    + conversation.principal() + " to " + proved.principal());
+                    + client.principal() + " to " + proved.principal());
             return;
         }
         long lifetimeMs = lifetimeMs(proved);
-        conversation.letIn(proved.principal(), lifetimeMs);
+        client.letIn(proved.principal(), lifetimeMs);
         responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(proved.bytes())
                 .withSessionLifetimeMs(lifetimeMs)::write);
     }
@@ -173,7 +173,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     }
 
     private void refuse(Responder responder, String why) {
-        conversation.turnAway(responder, SaslAuthenticateResponse.DEFAULT
+        client.turnAway(responder, SaslAuthenticateResponse.DEFAULT
                 .withErrorCode(Errors.SASL_AUTHENTICATION_FAILED).withErrorMessage(why)::write, terms.delayMs(), why);
     }
 }

@@ -26,7 +26,7 @@ public final class LogCloser {
     private static final int TOGETHER_MIN = 256;
 
     private final Shard shard;
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private final List<DataDirectory> directories;
 
     /// A log that is closed and synced, or not.
@@ -40,15 +40,15 @@ public final class LogCloser {
         }
     }
 
-    public LogCloser(Shard shard, AssignedPartitions holdings, List<DataDirectory> directories) {
+    public LogCloser(Shard shard, AssignedPartitions assigned, List<DataDirectory> directories) {
         this.shard = shard;
-        this.holdings = holdings;
+        this.assigned = assigned;
         this.directories = directories;
     }
 
     /// On the shard's loop; `done` is called there.
     public void start(Consumer<List<Closed>> done) {
-        holdings.stop(() -> closeAll(done));
+        assigned.stop(() -> closeAll(done));
     }
 
     private void closeAll(Consumer<List<Closed>> done) {

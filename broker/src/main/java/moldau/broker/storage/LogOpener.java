@@ -46,7 +46,7 @@ public final class LogOpener {
     /// @param taken by one of the jobs that look for what is left to do
     record Wanted(
             TopicPartition name, Uuid topicId, Uuid directory, boolean counts, TopicTuning tuning,
-                    AtomicBoolean taken) {}
+            AtomicBoolean taken) {}
 
     record Opened(Wanted wanted, DataDirectory directory, Log log) {}
 

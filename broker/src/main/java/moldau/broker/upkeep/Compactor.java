@@ -26,7 +26,7 @@ public final class Compactor {
     private static final int PIECES_PER_SECOND = 4;
 
     private final Shard shard;
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private final LogUpkeep.Notes notes;
     private final CleanerSlots cleaners;
     private final Supplier<CleanerSlots.Rules> rules;
@@ -36,10 +36,10 @@ public final class Compactor {
     /// @param cleaners shared by all shards
     /// @param rules as of now
     public Compactor(
-            Shard shard, AssignedPartitions holdings, LogUpkeep.Notes notes, CleanerSlots cleaners,
-                    Supplier<CleanerSlots.Rules> rules) {
+            Shard shard, AssignedPartitions assigned, LogUpkeep.Notes notes, CleanerSlots cleaners,
+            Supplier<CleanerSlots.Rules> rules) {
         this.shard = shard;
-        this.holdings = holdings;
+        this.assigned = assigned;
         this.notes = notes;
         this.cleaners = cleaners;
         this.rules = rules;
@@ -155,7 +155,7 @@ public final class Compactor {
         // A batch of more keys than there is room for would be tried for ever.
         if (cleaning.cleanedUpTo() <= log.cleanEnd()) unreadable.add(partition);
         try {
-            holdings.later(log.cleaned(cleaning));
+            assigned.later(log.cleaned(cleaning));
         } catch (DiskFault fault) {
             shard.broken(partition, fault);
             return;

@@ -23,7 +23,7 @@ public final class LogUpkeep implements Component {
     private static final int PARTITIONS_PER_TURN = 200;
 
     private final Shard shard;
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private final Notes notes;
     private final Pace pace;
     private final Compactor compacting;
@@ -64,10 +64,10 @@ public final class LogUpkeep implements Component {
     }
 
     /// @param compacting null where `log.cleaner.enable` is false
-    public LogUpkeep(Shard shard, AssignedPartitions holdings, Notes notes, Pace pace, Compactor compacting) {
+    public LogUpkeep(Shard shard, AssignedPartitions assigned, Notes notes, Pace pace, Compactor compacting) {
         this.compacting = compacting;
         this.shard = shard;
-        this.holdings = holdings;
+        this.assigned = assigned;
         this.notes = notes;
         this.pace = pace;
     }
@@ -127,7 +127,7 @@ public final class LogUpkeep implements Component {
 
     private void retention() {
         walk(partition -> {
-            holdings.later(partition.log().removeOld(shard.wallMs()));
+            assigned.later(partition.log().removeOld(shard.wallMs()));
             if (partition.move() != null) partition.move().removeOld(shard.wallMs());
         });
     }

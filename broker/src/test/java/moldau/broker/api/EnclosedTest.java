@@ -56,7 +56,7 @@ class EnclosedTest {
     @BeforeEach
     void listen() {
         Handler deletion = (request, responder) -> {
-            if (logIn != null) request.conversation().principal(logIn);
+            if (logIn != null) request.client().principal(logIn);
             askers.add(request.asker());
             var one = DeleteTopicsResponse.Topic.DEFAULT.withName("t").withErrorCode(answer);
             responder.send(DeleteTopicsResponse.DEFAULT.withResponses(List.of(one))::write);
@@ -75,9 +75,9 @@ class EnclosedTest {
         var admission = Admission.free(server.clock());
         var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, apis, (_, _) -> {});
         loop(server).post(all::start);
-        var door = new BoundListener("CONTROLLER", at, true);
+        var listener = new BoundListener("CONTROLLER", at, true);
         server.network().listen(at, new Loop[] {loop(server)}, peer ->
-                admission.enters(door.name(), peer) ? all.welcome(door, peer) : null);
+                admission.enters(listener.name(), peer) ? all.welcome(listener, peer) : null);
     }
 
     private static Loop loop(World world) {

@@ -61,9 +61,9 @@ class ClientConnectionTest {
                 (_, why) -> refusals.add(why));
         loop(server).post(all::start);
         at = new Endpoint("server", 9092);
-        var door = new BoundListener("PLAINTEXT", at, false);
+        var listener = new BoundListener("PLAINTEXT", at, false);
         server.network().listen(at, new Loop[] {loop(server)}, peer ->
-                admission.enters(door.name(), peer) ? all.welcome(door, peer) : null);
+                admission.enters(listener.name(), peer) ? all.welcome(listener, peer) : null);
     }
 
     @AfterEach

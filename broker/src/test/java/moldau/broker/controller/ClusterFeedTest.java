@@ -75,15 +75,15 @@ class ClusterFeedTest {
         Loop loop = world.loops().data(SHARDS);
         var opener = new LogOpener(new DataDirectories(List.of(), List.of(), List.of()), 1, (_, _) -> {});
         var shards = new Shard[SHARDS];
-        var holdings = new AssignedPartitions[SHARDS];
+        var assigned = new AssignedPartitions[SHARDS];
         var all = new Shards(shards);
         for (int i = 0; i < SHARDS; i++) {
             shards[i] = new Shard(world.loops().data(i), world.clock(), world.work(), world.witness(),
                     Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, _) -> {});
-            holdings[i] = new AssignedPartitions(new BrokerIncarnation(1, () -> 1), shards[i], all, opener,
+            assigned[i] = new AssignedPartitions(new BrokerIncarnation(1, () -> 1), shards[i], all, opener,
                     new LogMoves(1, shards[i], opener, world.random()), (_, _) -> null, new Ear());
         }
-        var feed = new ClusterFeed(loop, all, holdings);
+        var feed = new ClusterFeed(loop, all, assigned);
 
         for (int i = 1; i <= CHANGES; i++) {
             int end = i;

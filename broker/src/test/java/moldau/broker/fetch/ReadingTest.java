@@ -96,7 +96,7 @@ class ReadingTest {
             assertEquals(0, broker.done);
 
             for (int i = 0; i < 2; i++) {
-                AssignedPartitions each = broker.holdings[i];
+                AssignedPartitions each = broker.assigned[i];
                 broker.at[i].loop().insist(() -> each.offline(DIR));
             }
 

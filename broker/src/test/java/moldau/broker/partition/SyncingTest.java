@@ -58,7 +58,7 @@ class SyncingTest {
             Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> {
                 throw why;
             });
-    private final AssignedPartitions holdings;
+    private final AssignedPartitions assigned;
     private LogSettings settings = settings(LogSettings.Durability.FSYNC);
 
     private static LogSettings settings(LogSettings.Durability durability) {
@@ -74,7 +74,7 @@ class SyncingTest {
             throw why;
         });
         var moves = new LogMoves(BROKER, shard, opener, world.random());
-        holdings = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard,
+        assigned = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard,
                 new Shards(new Shard[] {shard}), opener, moves,
                 (_, _) -> new TopicTuning(settings, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE),
                         new Components());
@@ -87,7 +87,7 @@ class SyncingTest {
                 .withReplicas(List.of(BROKER, OTHER)).withIsr(List.of(leader)).withLeader(leader)
                 .withLeaderEpoch(epoch).withPartitionEpoch(epoch).withDirectories(List.of(DIR_ID, DIR_ID)));
         ClusterDelta delta = metadata.publish();
-        on(() -> holdings.apply(delta, 0, () -> {}));
+        on(() -> assigned.apply(delta, 0, () -> {}));
     }
 
     private void on(Task task) {
@@ -120,7 +120,7 @@ class SyncingTest {
         append(20);
         leads(OTHER, 1);
         universe.run(MILLI);
-        on(() -> holdings.later(partition().truncateTo(10)));
+        on(() -> assigned.later(partition().truncateTo(10)));
         universe.run(MILLI);
         leads(BROKER, 2);
         universe.run(MILLI);
@@ -176,7 +176,7 @@ class SyncingTest {
         metadata.apply(ConfigRecord.DEFAULT.withResourceType(ConfigResource.TOPIC).withResourceName(NAME.topic())
                 .withName("moldau.durability").withValue(durability.name()));
         ClusterDelta delta = metadata.publish();
-        on(() -> holdings.apply(delta, 0, () -> {}));
+        on(() -> assigned.apply(delta, 0, () -> {}));
         universe.run(1);
     }
 }

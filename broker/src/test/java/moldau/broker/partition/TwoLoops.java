@@ -53,7 +53,7 @@ public class TwoLoops {
     public final SimWorld world;
     public final Shard[] at = new Shard[2];
     public final Shards shards = new Shards(at);
-    public final AssignedPartitions[] holdings = new AssignedPartitions[2];
+    public final AssignedPartitions[] assigned = new AssignedPartitions[2];
     public final ClusterFold metadata = new ClusterFold(ClusterImage.EMPTY);
     /// Whether its directory may; else that is thrown.
     public boolean mayFail;
@@ -80,7 +80,7 @@ public class TwoLoops {
                         failures++;
                     });
             var moves = new LogMoves(SELF, at[i], opener, world.random());
-            holdings[i] = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), at[i], shards, opener, moves,
+            assigned[i] = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), at[i], shards, opener, moves,
                     (_, _) -> new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE,
                             ThrottledSet.NONE),
                     new Components());
@@ -106,7 +106,7 @@ public class TwoLoops {
     public void publish() {
         ClusterDelta delta = metadata.publish();
         for (int i = 0; i < 2; i++) {
-            AssignedPartitions each = holdings[i];
+            AssignedPartitions each = assigned[i];
             on(at[i].loop(), () -> each.apply(delta, 0, () -> {}));
         }
     }

@@ -67,7 +67,7 @@ class SessionTest {
                     throw why;
                 });
         var moves = new LogMoves(SELF, shard, opener, world.random());
-        var holdings = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), shard,
+        var assigned = new AssignedPartitions(new BrokerIncarnation(SELF, () -> 1), shard,
                 new Shards(new Shard[] {shard}), opener, moves,
                 (_, _) -> new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE),
                 new Components());
@@ -79,7 +79,7 @@ class SessionTest {
                     .withLeaderEpoch(0).withPartitionEpoch(0));
         }
         ClusterDelta delta = metadata.publish();
-        assertTrue(shard.loop().post(() -> holdings.apply(delta, 0, () -> {})));
+        assertTrue(shard.loop().post(() -> assigned.apply(delta, 0, () -> {})));
         assertTrue(universe.runUntil(() -> isFollowed(0) && isFollowed(1), 10_000_000_000L));
         both = List.of(new Followed(shard.partition(TOPIC, 0)), new Followed(shard.partition(TOPIC, 1)));
     }

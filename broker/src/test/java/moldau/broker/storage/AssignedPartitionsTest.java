@@ -51,7 +51,7 @@ class AssignedPartitionsTest {
     void nothingInAFailedDirectoryIsLedAgainBeforeTheControllerHasHeardOfIt() {
         var broker = new TwoLoops(1, Weather.CALM);
         for (int i = 0; i < 2; i++) {
-            AssignedPartitions each = broker.holdings[i];
+            AssignedPartitions each = broker.assigned[i];
             broker.on(broker.at[i].loop(), () -> each.offline(DIR));
         }
         broker.universe.run(SECOND);

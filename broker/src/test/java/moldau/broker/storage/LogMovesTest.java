@@ -94,7 +94,7 @@ class LogMovesTest {
         private final SimWorld world = host.boot(1);
         private final Shard shard;
         private final LogMoves moves;
-        private final AssignedPartitions holdings;
+        private final AssignedPartitions assigned;
         private final DataDirectories dirs;
         private int appended;
 
@@ -115,9 +115,9 @@ class LogMovesTest {
                     this::failed);
             moves = new LogMoves(BROKER, shard, opener, world.random());
             var shards = new Shards(new Shard[] {shard});
-            holdings = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard, shards, opener, moves,
+            assigned = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard, shards, opener, moves,
                     (_, _) -> tuning(), new Components());
-            moves.removals(holdings::later);
+            moves.removals(assigned::later);
             moves.listener(new LogMoves.Listener() {
                 @Override
                 public void told(Partition partition) {
@@ -134,12 +134,12 @@ class LogMovesTest {
 
         private void failed(LogDir dir, RuntimeException why) {
             if (!failing.contains(dir)) throw why;
-            on(() -> holdings.offline(dir));
+            on(() -> assigned.offline(dir));
         }
 
         private void apply() {
             ClusterDelta delta = metadata.publish();
-            on(() -> holdings.apply(delta, 0, () -> moves.applied(delta)));
+            on(() -> assigned.apply(delta, 0, () -> moves.applied(delta)));
         }
 
         /// The controller has heard where the replica lies.

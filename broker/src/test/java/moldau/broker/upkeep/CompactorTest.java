@@ -75,7 +75,7 @@ class CompactorTest {
         private final SimWorld world = host.boot(1);
         private final Shard shard;
         private final LogMoves moves;
-        private final AssignedPartitions holdings;
+        private final AssignedPartitions assigned;
         private final Compactor compacting;
         private final LogUpkeep upkeep;
 
@@ -95,21 +95,21 @@ class CompactorTest {
                     });
             moves = new LogMoves(BROKER, shard, opener, world.random());
             var shards = new Shards(new Shard[] {shard});
-            holdings = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard, shards, opener, moves,
+            assigned = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard, shards, opener, moves,
                     (_, _) -> tuning(), new Components());
-            moves.removals(holdings::later);
+            moves.removals(assigned::later);
             var checkpoints = new CheckpointWriter(dirs, world.work(), shard.loop(), failures);
-            compacting = new Compactor(shard, holdings, checkpoints, new CleanerSlots(),
+            compacting = new Compactor(shard, assigned, checkpoints, new CleanerSlots(),
                     () -> new CleanerSlots.Rules(threads, bytesPerSecond, new Cleaning.Limits(1000, 1 << 20)));
             long never = 1L << 40;
             var pace = new LogUpkeep.Pace(never, never, never, 1_000, 1_000, never, never, 1_000);
-            upkeep = new LogUpkeep(shard, holdings, checkpoints, pace, compacting);
+            upkeep = new LogUpkeep(shard, assigned, checkpoints, pace, compacting);
             on(upkeep::start);
         }
 
         void apply() {
             ClusterDelta delta = metadata.publish();
-            on(() -> holdings.apply(delta, 0, () -> moves.applied(delta)));
+            on(() -> assigned.apply(delta, 0, () -> moves.applied(delta)));
         }
 
         void on(Task task) {
@@ -217,8 +217,8 @@ class CompactorTest {
         life.apply();
         universe.run(SECOND);
         life.on(() -> {
-            life.holdings.later(partition.truncateTo(10));
-            life.holdings.wasCut(partition);
+            life.assigned.later(partition.truncateTo(10));
+            life.assigned.wasCut(partition);
         });
         universe.run(5 * SECOND);
         leads(TOPIC, BROKER, 2);

@@ -133,7 +133,7 @@ public final class ServerStart {
 
     private static void remember(Node node) {
         StringBuilder listeners = new StringBuilder();
-        for (BoundListener each : node.doors()) {
+        for (BoundListener each : node.listeners()) {
             if (each.controller()) continue;
             if (!listeners.isEmpty()) listeners.append(',');
             listeners.append(each.name()).append("://").append(each.bound());

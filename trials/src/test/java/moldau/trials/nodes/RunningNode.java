@@ -88,13 +88,13 @@ public final class RunningNode implements AutoCloseable {
 
     /// Where clients reach it.
     public String bootstrap() {
-        return node.doors().stream().filter(door -> !door.controller()).findFirst().orElseThrow()
+        return node.listeners().stream().filter(door -> !door.controller()).findFirst().orElseThrow()
                 .bound().toString();
     }
 
     /// As above, by one of several listeners.
     String bootstrap(String listener) {
-        return node.doors().stream().filter(door -> door.name().equals(listener)).findFirst().orElseThrow()
+        return node.listeners().stream().filter(door -> door.name().equals(listener)).findFirst().orElseThrow()
                 .bound().toString();
     }
 

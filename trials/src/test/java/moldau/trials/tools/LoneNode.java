@@ -34,7 +34,7 @@ public final class LoneNode implements AutoCloseable {
     }
 
     private String address(boolean isController) {
-        return node.doors().stream().filter(each -> each.controller() == isController).findFirst().orElseThrow()
+        return node.listeners().stream().filter(each -> each.controller() == isController).findFirst().orElseThrow()
                 .bound().toString();
     }
 
