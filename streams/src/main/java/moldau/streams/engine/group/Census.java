@@ -46,14 +46,14 @@ public record Census(List<Process> processes) {
         Set<TaskId> standby = new TreeSet<>();
         for (Groups.Participant each : threads) {
             if (each.given().userData() == null) continue;
-            ThreadAssignment orders = ThreadAssignment.read(each.given().userData());
-            standby.addAll(orders.standby().keySet());
+            ThreadAssignment assignment = ThreadAssignment.read(each.given().userData());
+            standby.addAll(assignment.standby().keySet());
             List<TopicPartition> partitions = List.copyOf(new TreeSet<>(each.given().partitions()));
-            if (partitions.size() != orders.active().size()) {
-                throw new Malformed(partitions.size() + " partitions for " + orders.active().size() + " tasks");
+            if (partitions.size() != assignment.active().size()) {
+                throw new Malformed(partitions.size() + " partitions for " + assignment.active().size() + " tasks");
             }
             for (int i = 0; i < partitions.size(); i++) {
-                active.computeIfAbsent(orders.active().get(i), _ -> new TreeSet<>()).add(partitions.get(i));
+                active.computeIfAbsent(assignment.active().get(i), _ -> new TreeSet<>()).add(partitions.get(i));
             }
         }
         return new Process(id, ThreadSubscription.read(threads.getFirst().said().userData()).endpoint(),

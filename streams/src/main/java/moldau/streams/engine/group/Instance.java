@@ -13,7 +13,7 @@ final class Instance {
     static final long UNKNOWN = Long.MAX_VALUE;
 
     final UUID processId;
-    final List<ThreadMember> workers = new ArrayList<>();
+    final List<ThreadMember> members = new ArrayList<>();
     final Set<TaskId> active = new TreeSet<>();
     final Set<TaskId> standby = new TreeSet<>();
 
@@ -22,31 +22,31 @@ final class Instance {
     }
 
     int threads() {
-        return workers.size();
+        return members.size();
     }
 
-    boolean runs(AssignableTask job) {
-        for (ThreadMember each : workers) if (each.runs(job)) return true;
+    boolean runs(AssignableTask task) {
+        for (ThreadMember each : members) if (each.runs(task)) return true;
         return false;
     }
 
     /// Records that would have to be applied before the task could run here; [#UNKNOWN] if nobody says
     /// how long its changelogs are.
-    long lag(AssignableTask job) {
-        if (!job.isStateful() || runs(job)) return 0;
-        if (job.endOffsetSum() == AssignableTask.UNKNOWN) return UNKNOWN;
-        return Math.max(0, job.endOffsetSum() - applied(job));
+    long lag(AssignableTask task) {
+        if (!task.isStateful() || runs(task)) return 0;
+        if (task.endOffsetSum() == AssignableTask.UNKNOWN) return UNKNOWN;
+        return Math.max(0, task.endOffsetSum() - applied(task));
     }
 
     /// Whether there is some of the task's state here.
-    boolean hasState(AssignableTask job) {
-        return runs(job) || applied(job) > 0;
+    boolean hasState(AssignableTask task) {
+        return runs(task) || applied(task) > 0;
     }
 
-    private long applied(AssignableTask job) {
+    private long applied(AssignableTask task) {
         long most = 0;
-        for (ThreadMember each : workers) {
-            most = Math.max(most, each.claim().offsetSums().getOrDefault(job.id(), 0L));
+        for (ThreadMember each : members) {
+            most = Math.max(most, each.subscription().offsetSums().getOrDefault(task.id(), 0L));
         }
         return most;
     }
@@ -57,6 +57,6 @@ final class Instance {
 
     /// Tags of the process; the same for all its threads.
     Map<String, String> tags() {
-        return workers.getFirst().claim().tags();
+        return members.getFirst().subscription().tags();
     }
 }

@@ -23,13 +23,13 @@ final class TaskPlacement {
     private final AssignmentRules rules;
     private boolean isSettled = true;
 
-    TaskPlacement(Collection<AssignableTask> jobs, Collection<ThreadMember> workers, AssignmentRules rules) {
-        for (AssignableTask each : jobs) (each.isStateful() ? stateful : stateless).add(each);
+    TaskPlacement(Collection<AssignableTask> tasks, Collection<ThreadMember> members, AssignmentRules rules) {
+        for (AssignableTask each : tasks) (each.isStateful() ? stateful : stateless).add(each);
         stateful.sort(Comparator.comparing(AssignableTask::id));
         stateless.sort(Comparator.comparing(AssignableTask::id));
         Map<UUID, Instance> byProcess = new TreeMap<>();
-        for (ThreadMember each : workers) {
-            byProcess.computeIfAbsent(each.claim().processId(), Instance::new).workers.add(each);
+        for (ThreadMember each : members) {
+            byProcess.computeIfAbsent(each.subscription().processId(), Instance::new).members.add(each);
         }
         this.instances = List.copyOf(byProcess.values());
         this.rules = rules;
@@ -52,17 +52,17 @@ final class TaskPlacement {
     private void runStateful() {
         Map<TaskId, Instance> wanted = spread();
         int warming = 0;
-        for (AssignableTask job : stateful) {
-            Instance best = wanted.get(job.id());
-            Instance ready = leastLagging(job, best);
-            if (best.lag(job) <= rules.lagAcceptable() || ready.lag(job) == best.lag(job)) {
-                best.active.add(job.id());
+        for (AssignableTask task : stateful) {
+            Instance best = wanted.get(task.id());
+            Instance ready = leastLagging(task, best);
+            if (best.lag(task) <= rules.lagAcceptable() || ready.lag(task) == best.lag(task)) {
+                best.active.add(task.id());
                 continue;
             }
-            ready.active.add(job.id());
+            ready.active.add(task.id());
             isSettled = false;
             if (warming < rules.warmupsMax()) {
-                best.standby.add(job.id());
+                best.standby.add(task.id());
                 warming++;
             }
         }
@@ -75,43 +75,43 @@ final class TaskPlacement {
                 each -> (int) stateful.stream().filter(each::runs).count());
         Map<TaskId, Instance> wanted = new TreeMap<>();
         int[] counts = new int[shares.length];
-        for (AssignableTask job : stateful) {
-            int holder = holder(job, counts, shares);
+        for (AssignableTask task : stateful) {
+            int holder = holder(task, counts, shares);
             if (holder < 0) continue;
-            wanted.put(job.id(), instances.get(holder));
+            wanted.put(task.id(), instances.get(holder));
             counts[holder]++;
         }
-        for (AssignableTask job : stateful) {
-            if (wanted.containsKey(job.id())) continue;
+        for (AssignableTask task : stateful) {
+            if (wanted.containsKey(task.id())) continue;
             int least = -1;
             for (int index = 0; index < shares.length; index++) {
                 if (counts[index] >= shares[index]) continue;
-                if (least < 0 || isBetter(job, index, least, counts)) least = index;
+                if (least < 0 || isBetter(task, index, least, counts)) least = index;
             }
-            wanted.put(job.id(), instances.get(least));
+            wanted.put(task.id(), instances.get(least));
             counts[least]++;
         }
         return wanted;
     }
 
     /// Who has the task and room to keep it: who runs it, else who has its state nearly complete.
-    private int holder(AssignableTask job, int[] counts, int[] shares) {
+    private int holder(AssignableTask task, int[] counts, int[] shares) {
         int found = -1;
         for (int index = 0; index < shares.length; index++) {
             Instance each = instances.get(index);
             if (counts[index] >= shares[index]) continue;
-            if (each.runs(job)) return index;
-            if (each.lag(job) > rules.lagAcceptable()) continue;
-            if (found < 0 || each.lag(job) < instances.get(found).lag(job)) found = index;
+            if (each.runs(task)) return index;
+            if (each.lag(task) > rules.lagAcceptable()) continue;
+            if (found < 0 || each.lag(task) < instances.get(found).lag(task)) found = index;
         }
         // Who runs it but has no room is to give it to somebody else, ready or not.
         return found;
     }
 
-    private boolean isBetter(AssignableTask job, int index, int than, int[] counts) {
+    private boolean isBetter(AssignableTask task, int index, int than, int[] counts) {
         int order = compareLoads(counts[index], instances.get(index), counts[than], instances.get(than));
         return order < 0
-                || order == 0 && instances.get(index).lag(job) < instances.get(than).lag(job);
+                || order == 0 && instances.get(index).lag(task) < instances.get(than).lag(task);
     }
 
     /// Compares tasks per thread.
@@ -119,10 +119,10 @@ final class TaskPlacement {
         return Long.compare((long) count * other.threads(), (long) otherCount * one.threads());
     }
 
-    private Instance leastLagging(AssignableTask job, Instance preferred) {
+    private Instance leastLagging(AssignableTask task, Instance preferred) {
         Instance least = preferred;
         for (Instance each : instances) {
-            if (each.lag(job) < least.lag(job)) least = each;
+            if (each.lag(task) < least.lag(task)) least = each;
         }
         return least;
     }
@@ -130,53 +130,53 @@ final class TaskPlacement {
     private void copy() {
         int copies = Math.min(rules.standbys(), instances.size() - 1);
         for (int copy = 0; copy < copies; copy++) {
-            for (AssignableTask job : stateful) {
+            for (AssignableTask task : stateful) {
                 Instance best = null;
                 for (Instance each : instances) {
-                    if (each.has(job.id())) continue;
-                    if (best == null || isBetterCopy(job, each, best)) best = each;
+                    if (each.has(task.id())) continue;
+                    if (best == null || isBetterCopy(task, each, best)) best = each;
                 }
-                if (best != null) best.standby.add(job.id());
+                if (best != null) best.standby.add(task.id());
             }
         }
-        if (rules.tags().isEmpty()) for (AssignableTask job : stateful) even(job);
+        if (rules.tags().isEmpty()) for (AssignableTask task : stateful) even(task);
     }
 
     /// Who chose last may have had no choice: a copy that has nothing yet moves to where fewer are.
-    private void even(AssignableTask job) {
+    private void even(AssignableTask task) {
         for (Instance from : instances) {
-            if (!from.standby.contains(job.id()) || from.lag(job) <= rules.lagAcceptable()) continue;
+            if (!from.standby.contains(task.id()) || from.lag(task) <= rules.lagAcceptable()) continue;
             for (Instance to : instances) {
-                if (to.has(job.id()) || from.standby.size() - to.standby.size() < 2) continue;
-                from.standby.remove(job.id());
-                to.standby.add(job.id());
+                if (to.has(task.id()) || from.standby.size() - to.standby.size() < 2) continue;
+                from.standby.remove(task.id());
+                to.standby.add(task.id());
                 return;
             }
         }
     }
 
     /// Apart from the others by tags, then little to do, then much of the state.
-    private boolean isBetterCopy(AssignableTask job, Instance one, Instance other) {
-        int order = Integer.compare(apart(job, other), apart(job, one));
+    private boolean isBetterCopy(AssignableTask task, Instance one, Instance other) {
+        int order = Integer.compare(apart(task, other), apart(task, one));
         if (order == 0) {
             int share = (stateful.size() * rules.standbys() + instances.size() - 1) / instances.size();
-            boolean oneKeeps = one.lag(job) <= rules.lagAcceptable() && one.standby.size() < share;
-            boolean otherKeeps = other.lag(job) <= rules.lagAcceptable() && other.standby.size() < share;
+            boolean oneKeeps = one.lag(task) <= rules.lagAcceptable() && one.standby.size() < share;
+            boolean otherKeeps = other.lag(task) <= rules.lagAcceptable() && other.standby.size() < share;
             order = Boolean.compare(otherKeeps, oneKeeps);
         }
         if (order == 0) {
             order = compareLoads(one.standby.size(), one, other.standby.size(), other);
         }
-        return order < 0 || order == 0 && one.lag(job) < other.lag(job);
+        return order < 0 || order == 0 && one.lag(task) < other.lag(task);
     }
 
     /// In how many tags an instance differs from all that have the task.
-    private int apart(AssignableTask job, Instance candidate) {
+    private int apart(AssignableTask task, Instance candidate) {
         int count = 0;
         for (String tag : rules.tags()) {
             Set<String> taken = new HashSet<>();
             for (Instance each : instances) {
-                if (each.has(job.id())) taken.add(each.tags().getOrDefault(tag, ""));
+                if (each.has(task.id())) taken.add(each.tags().getOrDefault(tag, ""));
             }
             if (!taken.contains(candidate.tags().getOrDefault(tag, ""))) count++;
         }
@@ -187,21 +187,21 @@ final class TaskPlacement {
         int[] shares = Shares.of(stateful.size() + stateless.size(), instances, Instance::threads,
                 each -> each.active.size() + (int) stateless.stream().filter(each::runs).count());
         List<AssignableTask> moving = new ArrayList<>();
-        for (AssignableTask job : stateless) {
+        for (AssignableTask task : stateless) {
             boolean stays = false;
             for (int index = 0; index < shares.length && !stays; index++) {
                 Instance each = instances.get(index);
-                stays = each.runs(job) && each.active.size() < shares[index];
-                if (stays) each.active.add(job.id());
+                stays = each.runs(task) && each.active.size() < shares[index];
+                if (stays) each.active.add(task.id());
             }
-            if (!stays) moving.add(job);
+            if (!stays) moving.add(task);
         }
-        for (AssignableTask job : moving) {
+        for (AssignableTask task : moving) {
             Instance least = instances.getFirst();
             for (Instance each : instances) {
                 if (compareLoads(each.active.size(), each, least.active.size(), least) < 0) least = each;
             }
-            least.active.add(job.id());
+            least.active.add(task.id());
         }
     }
 }

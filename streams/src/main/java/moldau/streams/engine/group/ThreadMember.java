@@ -7,9 +7,9 @@ import moldau.client.TopicPartition;
 ///
 /// @param memberId in the group
 /// @param owned partitions that it reads and has not been told to give up
-record ThreadMember(String memberId, ThreadSubscription claim, Set<TopicPartition> owned) {
-    boolean runs(AssignableTask job) {
-        return claim.offsetSums().getOrDefault(job.id(), 0L) == ThreadSubscription.RUNNING
-                || owned.containsAll(job.inputs());
+record ThreadMember(String memberId, ThreadSubscription subscription, Set<TopicPartition> owned) {
+    boolean runs(AssignableTask task) {
+        return subscription.offsetSums().getOrDefault(task.id(), 0L) == ThreadSubscription.RUNNING
+                || owned.containsAll(task.inputs());
     }
 }

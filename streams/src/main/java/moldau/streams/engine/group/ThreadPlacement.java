@@ -16,32 +16,32 @@ import moldau.streams.processor.TaskId;
 /// still works on: whoever gets a task gets it only when the other has let go of its partitions.
 final class ThreadPlacement {
     /// What one thread is to do.
-    static final class Seat {
+    static final class MemberTasks {
         final Set<TaskId> active = new TreeSet<>();
         final Set<TaskId> standby = new TreeSet<>();
     }
 
-    private final Map<TaskId, AssignableTask> jobs = new HashMap<>();
-    private final Map<String, Seat> seats = new LinkedHashMap<>();
+    private final Map<TaskId, AssignableTask> tasks = new HashMap<>();
+    private final Map<String, MemberTasks> byMember = new LinkedHashMap<>();
     private boolean isHandingOver;
 
-    ThreadPlacement(List<AssignableTask> jobs, List<Instance> instances) {
-        for (AssignableTask each : jobs) this.jobs.put(each.id(), each);
-        for (Instance each : instances) seat(each);
+    ThreadPlacement(List<AssignableTask> tasks, List<Instance> instances) {
+        for (AssignableTask each : tasks) this.tasks.put(each.id(), each);
+        for (Instance each : instances) place(each);
         Map<TopicPartition, String> owners = new HashMap<>();
         for (Instance instance : instances) {
-            for (ThreadMember worker : instance.workers) {
-                for (TopicPartition each : worker.owned()) owners.put(each, worker.memberId());
+            for (ThreadMember member : instance.members) {
+                for (TopicPartition each : member.owned()) owners.put(each, member.memberId());
             }
         }
         for (Instance instance : instances) {
-            for (ThreadMember worker : instance.workers) holdBack(instance, worker, owners);
+            for (ThreadMember member : instance.members) holdBack(instance, member, owners);
         }
     }
 
     /// By member id.
-    Map<String, Seat> seats() {
-        return seats;
+    Map<String, MemberTasks> byMember() {
+        return byMember;
     }
 
     /// Whether tasks are held back until others let go of them.
@@ -49,58 +49,58 @@ final class ThreadPlacement {
         return isHandingOver;
     }
 
-    private void seat(Instance instance) {
-        for (ThreadMember each : instance.workers) seats.put(each.memberId(), new Seat());
+    private void place(Instance instance) {
+        for (ThreadMember each : instance.members) byMember.put(each.memberId(), new MemberTasks());
         List<TaskId> stateful = new ArrayList<>();
         List<TaskId> all = new ArrayList<>(instance.active);
-        for (TaskId each : instance.active) if (jobs.get(each).isStateful()) stateful.add(each);
+        for (TaskId each : instance.active) if (tasks.get(each).isStateful()) stateful.add(each);
         // Stateful ones are spread evenly by themselves, as they are the heavier ones.
-        spread(instance, stateful, seat -> seat.active);
+        spread(instance, stateful, its -> its.active);
         all.removeAll(stateful);
-        spread(instance, all, seat -> seat.active);
-        spread(instance, List.copyOf(instance.standby), seat -> seat.standby);
+        spread(instance, all, its -> its.active);
+        spread(instance, List.copyOf(instance.standby), its -> its.standby);
     }
 
-    private void spread(Instance instance, List<TaskId> tasks, Function<Seat, Set<TaskId>> kind) {
-        List<ThreadMember> workers = instance.workers;
-        ToIntFunction<ThreadMember> has = each -> kind.apply(seats.get(each.memberId())).size();
-        int count = tasks.size();
-        for (ThreadMember each : workers) count += has.applyAsInt(each);
-        int[] shares = Shares.of(count, workers, _ -> 1, each -> has.applyAsInt(each)
-                + (int) tasks.stream().filter(task -> each.runs(jobs.get(task))).count());
+    private void spread(Instance instance, List<TaskId> ids, Function<MemberTasks, Set<TaskId>> kind) {
+        List<ThreadMember> members = instance.members;
+        ToIntFunction<ThreadMember> has = each -> kind.apply(byMember.get(each.memberId())).size();
+        int count = ids.size();
+        for (ThreadMember each : members) count += has.applyAsInt(each);
+        int[] shares = Shares.of(count, members, _ -> 1, each -> has.applyAsInt(each)
+                + (int) ids.stream().filter(id -> each.runs(tasks.get(id))).count());
         List<TaskId> moving = new ArrayList<>();
-        for (TaskId task : tasks) {
+        for (TaskId id : ids) {
             boolean stays = false;
             for (int index = 0; index < shares.length && !stays; index++) {
-                ThreadMember each = workers.get(index);
-                stays = each.runs(jobs.get(task)) && has.applyAsInt(each) < shares[index];
-                if (stays) kind.apply(seats.get(each.memberId())).add(task);
+                ThreadMember each = members.get(index);
+                stays = each.runs(tasks.get(id)) && has.applyAsInt(each) < shares[index];
+                if (stays) kind.apply(byMember.get(each.memberId())).add(id);
             }
-            if (!stays) moving.add(task);
+            if (!stays) moving.add(id);
         }
-        for (TaskId task : moving) {
-            ThreadMember least = workers.getFirst();
-            for (ThreadMember each : workers) {
+        for (TaskId id : moving) {
+            ThreadMember least = members.getFirst();
+            for (ThreadMember each : members) {
                 if (has.applyAsInt(each) < has.applyAsInt(least)) least = each;
             }
-            kind.apply(seats.get(least.memberId())).add(task);
+            kind.apply(byMember.get(least.memberId())).add(id);
         }
     }
 
-    private void holdBack(Instance instance, ThreadMember worker, Map<TopicPartition, String> owners) {
-        Seat seat = seats.get(worker.memberId());
-        for (TaskId task : List.copyOf(seat.active)) {
-            AssignableTask job = jobs.get(task);
+    private void holdBack(Instance instance, ThreadMember member, Map<TopicPartition, String> owners) {
+        MemberTasks its = byMember.get(member.memberId());
+        for (TaskId id : List.copyOf(its.active)) {
+            AssignableTask task = tasks.get(id);
             boolean isTaken = false;
-            for (TopicPartition each : job.inputs()) {
-                isTaken |= !owners.getOrDefault(each, worker.memberId()).equals(worker.memberId());
+            for (TopicPartition each : task.inputs()) {
+                isTaken |= !owners.getOrDefault(each, member.memberId()).equals(member.memberId());
             }
             if (!isTaken) continue;
             isHandingOver = true;
-            seat.active.remove(task);
+            its.active.remove(id);
             // State that is here is kept up meanwhile, unless a thread beside this one works on it.
-            if (job.isStateful() && !instance.runs(job) && instance.hasState(job)) {
-                seat.standby.add(task);
+            if (task.isStateful() && !instance.runs(task) && instance.hasState(task)) {
+                its.standby.add(id);
             }
         }
     }

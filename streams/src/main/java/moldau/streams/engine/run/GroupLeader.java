@@ -69,7 +69,7 @@ final class GroupLeader {
         TopologyPlan plan = application.plan(known.keySet());
         TaskLayout layout = new TaskLayout(plan, known);
         application.topics().prepare(layout.internalTopics(application.windowRetentionMs()));
-        return new Assignor.Plan(round.share(jobs(plan, layout), application.rules(),
+        return new Assignor.Plan(round.assign(jobs(plan, layout), application.rules(),
                 application.probeAtMs()), layout.counts());
     }
 

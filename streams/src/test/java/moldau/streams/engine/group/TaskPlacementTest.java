@@ -76,7 +76,7 @@ class TaskPlacementTest {
             check(placement, seating);
             Map<TaskId, AssignableTask> byId = new HashMap<>();
             for (AssignableTask each : jobs) byId.put(each.id(), each);
-            seating.seats().forEach((member, seat) -> {
+            seating.byMember().forEach((member, seat) -> {
                 Set<TopicPartition> partitions = new HashSet<>();
                 for (TaskId each : seat.active) {
                     partitions.addAll(byId.get(each).inputs());
@@ -101,7 +101,7 @@ class TaskPlacementTest {
             for (AssignableTask each : jobs) assertEquals(1, runs.get(each.id()), each.id().toString());
             Map<TopicPartition, String> readers = new HashMap<>();
             owned.forEach((member, partitions) -> partitions.forEach(at -> readers.put(at, member)));
-            seating.seats().forEach((member, seat) -> {
+            seating.byMember().forEach((member, seat) -> {
                 for (AssignableTask job : jobs) {
                     if (!seat.active.contains(job.id())) continue;
                     for (TopicPartition each : job.inputs()) {
