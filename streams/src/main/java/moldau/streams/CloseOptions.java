@@ -1,12 +1,14 @@
 package moldau.streams;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 
 /// How an instance is closed.
 public class CloseOptions {
     /// Whether the threads leave their group.
     public enum GroupMembershipOperation {
-        /// As [#REMAIN_IN_GROUP].
+        /// As [#REMAIN_IN_GROUP] if there is state on disk and another instance; else as [#LEAVE_GROUP].
         DEFAULT,
         /// Others take over at once.
         LEAVE_GROUP,
@@ -14,10 +16,15 @@ public class CloseOptions {
         REMAIN_IN_GROUP
     }
 
-    private Duration timeout = Duration.ofMillis(Long.MAX_VALUE);
-    private GroupMembershipOperation operation = GroupMembershipOperation.DEFAULT;
+    protected Optional<Duration> timeout = Optional.empty();
+    protected GroupMembershipOperation operation = GroupMembershipOperation.DEFAULT;
 
     private CloseOptions() {}
+
+    protected CloseOptions(CloseOptions closeOptions) {
+        this.timeout = closeOptions.timeout;
+        this.operation = closeOptions.operation;
+    }
 
     public static CloseOptions timeout(Duration timeout) {
         return new CloseOptions().withTimeout(timeout);
@@ -29,20 +36,12 @@ public class CloseOptions {
 
     /// How long to wait for the threads.
     public CloseOptions withTimeout(Duration timeout) {
-        this.timeout = timeout;
+        this.timeout = Optional.ofNullable(timeout);
         return this;
     }
 
     public CloseOptions withGroupMembershipOperation(GroupMembershipOperation operation) {
-        this.operation = operation;
+        this.operation = Objects.requireNonNull(operation, "operation");
         return this;
-    }
-
-    Duration timeout() {
-        return timeout;
-    }
-
-    boolean leavesGroup() {
-        return operation == GroupMembershipOperation.LEAVE_GROUP;
     }
 }

@@ -3,6 +3,7 @@ package moldau.streams;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -12,8 +13,11 @@ import moldau.client.common.MetricName;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serializer;
+import moldau.client.common.utils.Time;
+import moldau.streams.CloseOptions.GroupMembershipOperation;
 import moldau.streams.engine.run.Engine;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler;
+import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.StreamPartitioner;
 import moldau.streams.query.StateQueryRequest;
@@ -29,6 +33,8 @@ import moldau.streams.query.StateQueryResult;
 /// Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
 /// ```
 public class KafkaStreams implements AutoCloseable {
+    private static final Duration FOR_EVER = Duration.ofMillis(Long.MAX_VALUE);
+
     private final Engine engine;
 
     /// What an instance is about. It takes part in the work in RUNNING, and while the tasks are shared
@@ -46,6 +52,22 @@ public class KafkaStreams implements AutoCloseable {
 
         State(boolean isEnding) {
             this.isEnding = isEnding;
+        }
+
+        public boolean hasNotStarted() {
+            return this == CREATED;
+        }
+
+        /// Whether an instance may go from this state to that one.
+        public boolean isValidTransition(State newState) {
+            return switch (this) {
+                case CREATED -> newState == REBALANCING || newState == PENDING_SHUTDOWN;
+                case REBALANCING -> newState == RUNNING || newState.isShuttingDown();
+                case RUNNING -> newState.isRunningOrRebalancing() || newState.isShuttingDown();
+                case PENDING_SHUTDOWN -> newState == NOT_RUNNING;
+                case PENDING_ERROR -> newState == ERROR;
+                case NOT_RUNNING, ERROR -> false;
+            };
         }
 
         public boolean isRunningOrRebalancing() {
@@ -70,12 +92,58 @@ public class KafkaStreams implements AutoCloseable {
         void onChange(State newState, State oldState);
     }
 
+    /// How an instance is closed.
+    ///
+    /// @deprecated for [moldau.streams.CloseOptions]
+    @Deprecated
+    public static class CloseOptions {
+        private Duration timeout = FOR_EVER;
+        private boolean leavesGroup;
+
+        public CloseOptions timeout(Duration timeout) {
+            this.timeout = timeout;
+            return this;
+        }
+
+        public CloseOptions leaveGroup(boolean leaveGroup) {
+            this.leavesGroup = leaveGroup;
+            return this;
+        }
+    }
+
     public KafkaStreams(Topology topology, Properties props) {
         this(topology, new StreamsConfig(props));
     }
 
+    public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clientSupplier) {
+        this(topology, new StreamsConfig(props), clientSupplier);
+    }
+
+    /// @param time what processors are told of the wall clock, by which they are punctuated, and from which
+    ///     `by_duration` counts back. Commits and timeouts go by the system's clock.
+    public KafkaStreams(Topology topology, Properties props, Time time) {
+        this(topology, new StreamsConfig(props), time);
+    }
+
+    public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clientSupplier, Time time) {
+        this(topology, new StreamsConfig(props), clientSupplier, time);
+    }
+
     public KafkaStreams(Topology topology, StreamsConfig applicationConfigs) {
-        this.engine = new Engine(applicationConfigs, topology);
+        this(topology, applicationConfigs, Time.SYSTEM);
+    }
+
+    public KafkaStreams(Topology topology, StreamsConfig applicationConfigs, KafkaClientSupplier clientSupplier) {
+        this(topology, applicationConfigs, clientSupplier, Time.SYSTEM);
+    }
+
+    public KafkaStreams(Topology topology, StreamsConfig applicationConfigs, Time time) {
+        this(topology, applicationConfigs, applicationConfigs.getKafkaClientSupplier(), time);
+    }
+
+    private KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier supplier, Time time) {
+        this.engine = new Engine(
+                config, topology, Objects.requireNonNull(supplier, "clientSupplier"), time::milliseconds);
     }
 
     public State state() {
@@ -97,31 +165,45 @@ public class KafkaStreams implements AutoCloseable {
         engine.restoreListener(globalStateRestoreListener);
     }
 
-    /// Starts the threads and returns.
+    /// Hears how copies on standby follow their changelogs. Before [#start].
+    public void setStandbyUpdateListener(StandbyUpdateListener standbyListener) {
+        engine.standbyListener(standbyListener);
+    }
+
+    /// Fills the global stores, if there are any, starts the threads and returns.
+    ///
+    /// @throws moldau.streams.errors.StreamsException if a global store cannot be filled; the instance ends then
     public void start() {
         engine.start();
     }
 
-    /// Ends all threads after a last commit, and waits for them. Their tasks go to other instances if this
-    /// one is not back within `session.timeout.ms`.
+    /// Ends all threads after a last commit, and waits for them. If there is state on disk, their tasks go to other
+    /// instances only if this one is not back within `session.timeout.ms`.
     @Override
     public void close() {
-        engine.close(Duration.ofMillis(Long.MAX_VALUE), false);
+        engine.close(FOR_EVER, GroupMembershipOperation.DEFAULT);
     }
 
     /// As above, but waits no longer than this.
     ///
     /// @return whether all threads have ended
     public boolean close(Duration timeout) {
-        return engine.close(checked(timeout), false);
+        return engine.close(checked(timeout), GroupMembershipOperation.DEFAULT);
     }
 
+    public boolean close(moldau.streams.CloseOptions options) {
+        return engine.close(checked(options.timeout.orElse(FOR_EVER)), options.operation);
+    }
+
+    /// @deprecated for [#close(moldau.streams.CloseOptions)]
+    @Deprecated
     public boolean close(CloseOptions options) {
-        return engine.close(checked(options.timeout()), options.leavesGroup());
+        return engine.close(checked(options.timeout),
+                options.leavesGroup ? GroupMembershipOperation.LEAVE_GROUP : GroupMembershipOperation.DEFAULT);
     }
 
     private static Duration checked(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("Timeout can't be negative.");
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is zero or more, not " + timeout);
         return timeout;
     }
 
@@ -132,16 +214,32 @@ public class KafkaStreams implements AutoCloseable {
         return engine.addThread();
     }
 
-    /// Ends one thread; the others take its tasks.
+    /// Ends one thread and waits for it; the others take its tasks.
     ///
     /// @return its name; empty if there is none
     public Optional<String> removeStreamThread() {
-        return engine.removeThread();
+        return engine.removeThread(FOR_EVER);
+    }
+
+    /// As above, but waits no longer than this.
+    ///
+    /// @throws moldau.client.common.errors.TimeoutException if the thread takes longer; it goes on ending
+    public Optional<String> removeStreamThread(Duration timeout) {
+        return engine.removeThread(checked(timeout));
     }
 
     /// Deletes what this instance keeps on disk. Before [#start] or after [#close].
     public void cleanUp() {
         engine.cleanUp();
+    }
+
+    /// The names under which the clients push their metrics to brokers. Those of this library push none.
+    ///
+    /// @throws IllegalStateException always, as with `enable.metrics.push=false`
+    public ClientInstanceIds clientInstanceIds(Duration timeout) {
+        checked(timeout);
+        throw new IllegalStateException("The clients of this instance push no metrics to brokers, so they have no"
+                + " instance ids. Read metrics(), or name a reporter in metric.reporters.");
     }
 
     /// Numbers of this instance, its threads and tasks, under Kafka's names. Each is read when it is asked
@@ -198,8 +296,13 @@ public class KafkaStreams implements AutoCloseable {
     /// As above, where a partitioner chose the partitions of the store's topic.
     public <K> KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, StreamPartitioner<? super K, ?> partitioner) {
+        return queryMetadataForKey(storeName, key, new RecordHeaders(), partitioner);
+    }
+
+    public <K> KeyQueryMetadata queryMetadataForKey(
+            String storeName, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         return engine.holders(storeName, (topic, count) -> {
-            Set<Integer> chosen = partitioner.partitions(topic, key, null, count).orElseThrow(() ->
+            Set<Integer> chosen = partitioner.partitions(topic, key, null, headers, count).orElseThrow(() ->
                     new IllegalArgumentException("The partitioner leaves the partition to the key's bytes:"
                             + " ask with the key's serializer"));
             if (chosen.size() == 1) return chosen.iterator().next();

@@ -20,6 +20,7 @@ import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
 import moldau.streams.processor.TimestampExtractor;
+import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -344,6 +345,12 @@ public class StreamsConfig {
         Serde<?> serde = instance(key, Serde.class);
         if (serde != null) serde.configure(originals, isKey);
         return serde;
+    }
+
+    /// What `default.client.supplier` names.
+    public KafkaClientSupplier getKafkaClientSupplier() {
+        KafkaClientSupplier named = instance(DEFAULT_CLIENT_SUPPLIER_CONFIG, KafkaClientSupplier.class);
+        return named == null ? new DefaultKafkaClientSupplier() : named;
     }
 
     public TimestampExtractor defaultTimestampExtractor() {

@@ -12,10 +12,10 @@ public interface TaskMetadata {
 
     Set<TopicPartition> topicPartitions();
 
-    /// The next offsets to be processed, as committed last; nothing of partitions without a commit.
+    /// The next offsets to be processed, as committed last; -1 for partitions without a commit.
     Map<TopicPartition, Long> committedOffsets();
 
-    /// Where its partitions end, as far as the last fetch told.
+    /// The offset of the last record that came of each partition; -1 if none has.
     Map<TopicPartition, Long> endOffsets();
 
     /// Since when, in milliseconds since 1970, it has been waiting for records of some partition.

@@ -48,6 +48,10 @@ public final class AssignmentRound {
         this.version = Math.min(lowest, ThreadSubscription.VERSION);
     }
 
+    public int instanceCount() {
+        return (int) members.stream().map(each -> each.subscription().processId()).distinct().count();
+    }
+
     /// Whether a member asks for the end of the application.
     public boolean isToEnd() {
         for (ThreadMember each : members) if (each.subscription().error() == ThreadAssignment.SHUT_DOWN) return true;

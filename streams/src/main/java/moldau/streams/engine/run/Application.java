@@ -1,32 +1,42 @@
 package moldau.streams.engine.run;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import moldau.base.World;
 import moldau.base.os.OsWorld;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.client.config.AdminSettings;
-import moldau.client.net.Links;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.AssignmentRules;
+import moldau.streams.engine.task.Cleanup;
+import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyDraft;
+import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.processor.TaskId;
 
 /// What all threads of one instance share: settings, topology, an administrator's connection, the
 /// state directory. All clients of the instance have one loop for their connections.
 final class Application implements AutoCloseable {
     private final String id;
+    private final String clientId;
     private final StreamsConfig config;
-    private final TopologyDraft blueprint;
+    private final TopologyDraft draft;
     private final StateDirectory directory;
-    private final InnerClientSettings clients;
+    private final ProgramHooks hooks;
+    private final InnerClients clients;
     private final OsWorld world;
     private final Admin admin;
     private final InternalTopicSetup topics;
@@ -34,31 +44,48 @@ final class Application implements AutoCloseable {
     private final GlobalStores globals;
     private final IdleState idleState;
     private final String endpoint;
-    private volatile Map<String, Integer> counts = Map.of();
+    /// All topics that tasks of this instance have read, for the patterns of the topology.
+    private final Set<String> topicsRead = new TreeSet<>();
     private volatile TopologyPlan lastPlan;
+    private volatile Map<String, Integer> counts = Map.of();
 
+    /// Asks nothing of the cluster, which may not be up yet.
+    ///
     /// @param endpoint where others may ask for the stores of this instance; empty if nowhere
     /// @param failed is told what ended the thread of global stores
-    Application(StreamsConfig config, TopologyDraft blueprint, StateDirectory directory, String clientId,
-            String endpoint, Consumer<Throwable> failed) {
-        this.endpoint = endpoint;
-        this.idleState = new IdleState(directory, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
+    Application(StreamsConfig config, TopologyDraft draft, StateDirectory directory, String clientId,
+            ProgramHooks hooks, String endpoint, Consumer<Throwable> failed) {
         this.id = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
+        this.clientId = clientId;
+        this.endpoint = endpoint;
+        this.idleState = new IdleState(directory, id);
         this.config = config;
-        this.blueprint = blueprint;
+        this.draft = draft;
         this.directory = directory;
-        this.clients = new InnerClientSettings(config, clientId);
-        Settings adminSettings = Settings.parse(AdminSettings.TABLE, clients.admin()).orThrow();
-        this.world = new OsWorld(OsWorld.Options.standard()
-                .withName(clientId).withLoops(1).withWorkers(1));
-        this.admin = new Admin(Links.of(
-                world, adminSettings, adminSettings.get(AdminSettings.DEFAULT_API_TIMEOUT_MS)));
+        this.hooks = hooks;
+        this.lastPlan = plan(List.of());
+        this.world = new OsWorld(OsWorld.Options.standard().withName(clientId).withLoops(1).withWorkers(1));
+        this.clients = new InnerClients(config, world, hooks.supplier());
+        try {
+            this.admin = clients.admin(clientId);
+        } catch (RuntimeException | Error failure) {
+            world.close();
+            throw failure;
+        }
         Map<String, String> forTopics = new HashMap<>();
         config.originalsWithPrefix(StreamsConfig.TOPIC_PREFIX).forEach(
                 (key, value) -> forTopics.put(key, String.valueOf(value)));
         this.topics = new InternalTopicSetup(
                 admin, config.getInt(StreamsConfig.REPLICATION_FACTOR_CONFIG), forTopics);
-        this.globals = new GlobalStores(this, planNow(), failed);
+        this.globals = new GlobalStores(this, lastPlan, failed);
+    }
+
+    String clientId() {
+        return clientId;
+    }
+
+    ProgramHooks hooks() {
+        return hooks;
     }
 
     String id() {
@@ -77,7 +104,7 @@ final class Application implements AutoCloseable {
         return directory;
     }
 
-    InnerClientSettings clients() {
+    InnerClients clients() {
         return clients;
     }
 
@@ -105,31 +132,59 @@ final class Application implements AutoCloseable {
         return globals;
     }
 
-    /// Memory in which the stores of one thread hold changes back.
-    long cacheBytesPerThread() {
-        return config.cacheBytes() / Math.max(1, config.settings().get(StreamsSettings.NUM_STREAM_THREADS));
-    }
-
     /// The topology on the cluster's topics.
     TopologyPlan plan(Collection<String> clusterTopics) {
-        return blueprint.plan(config, clusterTopics);
+        return draft.plan(config, clusterTopics);
     }
 
-    /// As above, on those that are there now.
-    TopologyPlan planNow() {
-        counts = topics.partitions();
-        lastPlan = plan(counts.keySet());
+    /// As above, on the topics that the group has given to tasks of this instance.
+    synchronized TopologyPlan planFor(
+            Map<TaskId, Set<TopicPartition>> active, Map<TaskId, Set<TopicPartition>> standby) {
+        List<TopicPartition> inputs = new ArrayList<>();
+        active.values().forEach(inputs::addAll);
+        standby.values().forEach(inputs::addAll);
+        hosts.active().values().forEach(inputs::addAll);
+        boolean isNews = false;
+        for (TopicPartition each : inputs) isNews |= topicsRead.add(each.topic());
+        if (isNews) lastPlan = plan(topicsRead);
         return lastPlan;
     }
 
-    /// What [#planNow] said last.
+    /// Partitions by topic, as they were at the last rebalance. Only instances with an address need them.
+    Map<String, Integer> counts() {
+        return counts;
+    }
+
+    void learnCounts() {
+        if (!hosts.active().isEmpty()) counts = topics.partitions();
+    }
+
+    /// What [#planFor] said last.
     TopologyPlan lastPlan() {
         return lastPlan;
     }
 
-    /// Partitions by topic, as they were when tasks were taken last.
-    Map<String, Integer> counts() {
-        return counts;
+    /// What the threads subscribe to. The cluster is asked for its topics only if there are patterns.
+    TaskConsumer.Inputs inputs() {
+        Set<String> named = sourceTopics(plan(List.of()));
+        List<String> patterns = new ArrayList<>();
+        for (SubTopology sub : lastPlan.subTopologies()) {
+            for (TopologyNode node : sub.nodes()) {
+                if (node instanceof TopologyNode.Source source && source.pattern() != null) {
+                    patterns.add(source.pattern().pattern());
+                }
+            }
+        }
+        if (patterns.isEmpty()) return new TaskConsumer.Inputs(() -> named, null);
+        for (String each : named) patterns.add(Pattern.quote(each));
+        return new TaskConsumer.Inputs(() -> sourceTopics(plan(topics.partitions().keySet())),
+                Pattern.compile("(?:" + String.join(")|(?:", patterns) + ")"));
+    }
+
+    private static Set<String> sourceTopics(TopologyPlan plan) {
+        Set<String> all = new TreeSet<>();
+        for (SubTopology each : plan.subTopologies()) all.addAll(each.sourceTopics());
+        return all;
     }
 
     /// How far the group has read.
@@ -158,8 +213,10 @@ final class Application implements AutoCloseable {
 
     @Override
     public void close() {
-        globals.end();
-        admin.close();
-        world.close();
+        Cleanup cleanup = new Cleanup();
+        cleanup.run(globals::end);
+        cleanup.run(admin::close);
+        cleanup.run(world::close);
+        cleanup.rethrow();
     }
 }

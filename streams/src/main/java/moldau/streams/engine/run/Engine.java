@@ -4,22 +4,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import moldau.base.settings.Settings;
+import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
-import moldau.client.common.config.ConfigException;
 import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.TimeoutException;
+import moldau.streams.CloseOptions.GroupMembershipOperation;
+import moldau.streams.KafkaClientSupplier;
 import moldau.streams.KafkaStreams;
 import moldau.streams.KafkaStreams.State;
 import moldau.streams.KeyQueryMetadata;
@@ -30,11 +39,16 @@ import moldau.streams.StreamsMetadata;
 import moldau.streams.StreamsSettings;
 import moldau.streams.ThreadMetadata;
 import moldau.streams.Topology;
+import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsNotStartedException;
+import moldau.streams.errors.StreamsStoppedException;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import moldau.streams.errors.TopologyException;
+import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.query.StateQueryRequest;
 import moldau.streams.query.StateQueryResult;
@@ -46,44 +60,54 @@ import org.slf4j.LoggerFactory;
 public final class Engine {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
+    private static final ScopedValue<Engine> WORKS_FOR = ScopedValue.newInstance();
+
     private final StreamsConfig config;
     private final Topology topology;
     private final StateDirectory directory;
     private final String clientId;
     private final Lifecycle lifecycle;
-    private final Map<Integer, TaskLoop> threads = new TreeMap<>();
+    private final int threadCount;
+    private final NavigableMap<Integer, TaskLoop> threads = new TreeMap<>();
     private final Map<TaskLoop, ThreadState> states = new HashMap<>();
     private final Map<Integer, String> members = new TreeMap<>();
+    /// Members of the group that an earlier process with this state directory was.
+    private final Set<String> formerMembers = new TreeSet<>();
+    /// Held while the state of the instance follows those of its threads, so that it ends with the last word.
+    private final Object following = new Object();
     private final AtomicBoolean haveCopiesCaughtUp = new AtomicBoolean();
+    private final AtomicBoolean isFinishing = new AtomicBoolean();
     private final Watch watch = new Watch();
-    private Application application;
+    private ProgramHooks hooks;
+    private volatile Application application;
     private volatile InstanceQueries queries;
     private volatile Overview overview;
     private QueryEndpoint served;
     private Thread cleaner;
     private volatile boolean isPaused;
-    private StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-    private StateRestoreListener restoreListener = SilentRestore.LISTENER;
+    private volatile StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
-    public Engine(StreamsConfig config, Topology topology) {
+    /// @param wallMs the time that processors are told
+    public Engine(StreamsConfig config, Topology topology, KafkaClientSupplier supplier, LongSupplier wallMs) {
         this.config = config;
         this.topology = topology;
+        this.hooks = new ProgramHooks(supplier, wallMs, SilentListener.LISTENER, SilentListener.LISTENER);
         Settings settings = config.settings();
-        refuseWhatIsMissing(settings);
         String id = settings.get(StreamsSettings.APPLICATION_ID);
-        boolean isKept = keepsState(topology.blueprint().plan(config, List.of()));
-        this.directory = new StateDirectory(Path.of(settings.get(StreamsSettings.STATE_DIR)), id, isKept,
+        TopologyPlan plan = topology.blueprint().plan(config, List.of());
+        if (plan.subTopologies().isEmpty() && plan.globalTables().isEmpty()) {
+            throw new TopologyException("It reads nothing. Add a stream, a table or a global store.");
+        }
+        if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) {
+            LOG.warn("{} has group.protocol=streams, and runs on the classic protocol all the same: its instances"
+                    + " assign the tasks, by their own settings, and tools show it as a consumer group.", id);
+        }
+        this.threadCount = plan.subTopologies().isEmpty() ? 0 : settings.get(StreamsSettings.NUM_STREAM_THREADS);
+        this.directory = new StateDirectory(Path.of(settings.get(StreamsSettings.STATE_DIR)), id, keepsState(plan),
                 settings.get(StreamsSettings.ALLOW_OS_GROUP_WRITE_ACCESS));
         String given = settings.get(StreamsSettings.CLIENT_ID);
         this.clientId = given.isEmpty() ? id + "-" + UUID.randomUUID() : given;
         this.lifecycle = new Lifecycle("stream-client [" + clientId + "]");
-    }
-
-    private static void refuseWhatIsMissing(Settings settings) {
-        if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) {
-            throw new ConfigException(StreamsConfig.GROUP_PROTOCOL_CONFIG, "streams",
-                    "this library shares tasks out by the classic protocol only; leave the setting out");
-        }
     }
 
     /// Whether any store is on disk.
@@ -107,12 +131,17 @@ public final class Engine {
 
     public synchronized void uncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
         mustBeNew();
-        this.handler = handler;
+        this.handler = Objects.requireNonNull(handler, "handler");
     }
 
     public synchronized void restoreListener(StateRestoreListener listener) {
         mustBeNew();
-        this.restoreListener = listener;
+        hooks = hooks.withRestoreListener(listener);
+    }
+
+    public synchronized void standbyListener(StandbyUpdateListener listener) {
+        mustBeNew();
+        hooks = hooks.withStandbyListener(listener);
     }
 
     private void mustBeNew() {
@@ -122,48 +151,75 @@ public final class Engine {
         }
     }
 
-    public synchronized void start() {
-        if (lifecycle.state() != State.CREATED) {
+    /// Returns when the global stores are filled, if there are any, and the threads have been started.
+    public void start() {
+        open();
+        if (!lifecycle.go(State.REBALANCING)) return;
+        try {
+            application.globals().fill(clientId + "-GlobalStreamThread");
+        } catch (RuntimeException failure) {
+            watch.shutDown();
+            throw failure;
+        }
+        synchronized (this) {
+            if (!lifecycle.isAlive()) return;
+            for (int number = 1; number <= threadCount; number++) startThread(number);
+            cleaner = Thread.ofVirtual().name("clean-" + clientId).start(this::clean);
+        }
+        if (threadCount == 0) lifecycle.go(State.RUNNING);
+    }
+
+    private synchronized void open() {
+        if (lifecycle.state() != State.CREATED || application != null) {
             throw new IllegalStateException("An instance starts once; this one is " + lifecycle.state()
                     + ". Make a new KafkaStreams to start again.");
         }
         directory.open();
         try {
             served = QueryEndpoint.start(config.settings());
-            application = new Application(config, topology.blueprint(), directory, clientId,
+            application = new Application(config, topology.blueprint(), directory, clientId, hooks,
                     served.endpoint(), this::globalsFailed);
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             if (served != null) served.close();
             directory.close();
             throw failure;
         }
         overview = new Overview(clientId, application);
         queries = new InstanceQueries(application::lastPlan, application.hosts(),
-                application.globals()::shown, this::shown, application::counts);
+                application.globals()::stores, this::shown, application::counts);
         served.show(application, queries);
-        forgetFormerMembers();
-        lifecycle.go(State.REBALANCING);
-        application.globals().start(clientId + "-GlobalStreamThread");
-        int count = config.settings().get(StreamsSettings.NUM_STREAM_THREADS);
-        for (int number = 1; number <= count; number++) startThread(number);
-        cleaner = Thread.ofVirtual().name("clean-" + clientId).start(this::clean);
+        formerMembers.addAll(directory.formerMembers());
+        // A static member takes the place of the one before without a rebalance.
+        if (formerMembers.isEmpty() || application.clients().isStatic()) return;
+        Thread.ofVirtual().name("former-" + clientId).start(() -> forget(application.admin(), formerMembers));
     }
 
-    /// The process before this one may have ended without a word to its group, which would wait for it.
-    private void forgetFormerMembers() {
-        List<String> former = directory.formerMembers();
-        if (former.isEmpty()) return;
+    /// A process may have ended without a word to its group, which would wait for it.
+    private void forget(Admin admin, Collection<String> former) {
+        String id = config.settings().get(StreamsSettings.APPLICATION_ID);
         try {
-            application.admin().groups().remove(application.id(), former);
+            admin.groups().remove(id, former);
         } catch (Refused | Unreachable failure) {
-            LOG.warn("The group {} may wait for threads that ended before: {}", application.id(),
-                    failure.getMessage());
+            LOG.warn("The group {} may wait for threads that ended before: {}", id, failure.getMessage());
         }
     }
 
+    /// Nothing can take the place of that thread, so the instance ends whatever the handler says.
     private void globalsFailed(Throwable why) {
-        LOG.error("The global stores cannot be kept up, so the instance ends: {}", why.getMessage(), why);
+        ask(clientId + "-GlobalStreamThread", why);
         watch.shutDown();
+    }
+
+    private StreamThreadExceptionResponse ask(String thread, Throwable why) {
+        LOG.error("{} failed: {}", thread, why.getMessage(), why);
+        try {
+            StreamThreadExceptionResponse response = handler.handle(why);
+            if (response != null) return response;
+            LOG.error("The uncaught exception handler answered null: the client ends");
+        } catch (Throwable broken) {
+            LOG.error("The uncaught exception handler failed itself: the client ends", broken);
+        }
+        return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
     }
 
     private TaskLoop startThread(int number) {
@@ -172,8 +228,19 @@ public final class Engine {
         loop.pause(isPaused);
         threads.put(number, loop);
         states.put(loop, ThreadState.CREATED);
-        Thread.ofPlatform().name(name).start(loop);
+        shareCache();
+        Thread.ofPlatform().name(name).daemon(false).start(() -> ScopedValue.where(WORKS_FOR, this).run(loop));
         return loop;
+    }
+
+    private void shareCache() {
+        for (TaskLoop each : threads.values()) each.cache().resize(config.cacheBytes() / threads.size());
+    }
+
+    /// Whether the caller is one of the threads whose end it would wait for.
+    private boolean isOwnThread() {
+        return WORKS_FOR.isBound() && WORKS_FOR.get() == this
+                || application != null && application.globals().isOwnThread();
     }
 
     /// Deletes the state of tasks that have gone elsewhere for good.
@@ -195,21 +262,29 @@ public final class Engine {
     private final class Watch implements ThreadWatch {
         @Override
         public void changed(TaskLoop thread, ThreadState state) {
-            boolean isRunning = true;
+            boolean isEnding = state == ThreadState.PENDING_SHUTDOWN;
             synchronized (Engine.this) {
-                if (states.replace(thread, state) == state) return;
-                for (ThreadState each : states.values()) isRunning &= each == ThreadState.RUNNING;
+                if (thread.isEnding() && !isEnding || states.replace(thread, state) == state) return;
             }
             LOG.debug("{} is {}", thread.name(), state);
-            if (state == ThreadState.PENDING_SHUTDOWN || !lifecycle.isAlive()) return;
-            lifecycle.go(isRunning ? State.RUNNING : State.REBALANCING);
+            if (!isEnding) follow();
+        }
+
+        private void follow() {
+            if (!lifecycle.isAlive()) return;
+            synchronized (following) {
+                boolean isRunning = states().values().stream()
+                        .allMatch(each -> each == ThreadState.RUNNING || each == ThreadState.PENDING_SHUTDOWN);
+                lifecycle.go(isRunning ? State.RUNNING : State.REBALANCING);
+            }
         }
 
         @Override
         public void isMember(TaskLoop thread, String memberId) {
             synchronized (Engine.this) {
-                if (memberId.equals(members.put(thread.number(), memberId))) return;
-                directory.note(members.values());
+                String before = memberId == null
+                        ? members.remove(thread.number()) : members.put(thread.number(), memberId);
+                if (!Objects.equals(before, memberId)) directory.note(members.values());
             }
         }
 
@@ -225,96 +300,113 @@ public final class Engine {
 
         @Override
         public StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why) {
-            LOG.error("{} failed: {}", thread.name(), why.getMessage(), why);
-            try {
-                StreamThreadExceptionResponse response = handler.handle(why);
-                if (response != null) return response;
-                LOG.error("The uncaught exception handler answered null: the client ends");
-            } catch (RuntimeException broken) {
-                LOG.error("The uncaught exception handler failed itself: the client ends", broken);
-            }
-            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            return ask(thread.name(), why);
         }
 
         @Override
         public void ended(TaskLoop thread, boolean isReplaced) {
-            boolean isLast;
             synchronized (Engine.this) {
                 states.remove(thread);
                 threads.remove(thread.number(), thread);
                 if (isReplaced && lifecycle.isAlive()) startThread(thread.number());
-                isLast = threads.isEmpty();
+                shareCache();
             }
-            if (isLast && !lifecycle.isAlive()) finish();
+            follow();
+            finishIfLast();
         }
 
         @Override
         public void shutDown() {
-            lifecycle.go(State.PENDING_ERROR);
-            endThreads(true);
-        }
-
-        @Override
-        public StateRestoreListener restoreListener() {
-            return restoreListener;
+            if (lifecycle.go(State.PENDING_ERROR)) endThreads(!application.clients().isStatic());
         }
     }
 
-    private void endThreads(boolean leavesGroup) {
-        List<TaskLoop> all;
-        synchronized (this) {
-            all = List.copyOf(threads.values());
-        }
-        application.globals().giveUp();
-        for (TaskLoop each : all) each.end(leavesGroup);
+    private synchronized void endThreads(boolean leavesGroup) {
+        for (TaskLoop each : threads.values()) each.end(leavesGroup);
+        finishIfLast();
+    }
+
+    /// Lets go of all that the threads shared, once they are gone. It takes a thread of its own, since the caller
+    /// may be one that is waited for, or one that is not to wait.
+    private synchronized void finishIfLast() {
+        if (!threads.isEmpty() || !lifecycle.state().isShuttingDown() || isFinishing.getAndSet(true)) return;
+        Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false)
+                .start(() -> ScopedValue.where(WORKS_FOR, this).run(this::finish));
     }
 
     private void finish() {
-        if (cleaner != null) cleaner.interrupt();
-        if (served != null) served.close();
-        if (application != null) application.close();
-        directory.close();
+        try {
+            Cleanup cleanup = new Cleanup();
+            if (cleaner != null) cleaner.interrupt();
+            if (served != null) cleanup.run(served::close);
+            if (application != null) cleanup.run(application::close);
+            cleanup.run(directory::close);
+            cleanup.rethrow();
+        } catch (Throwable failure) {
+            LOG.error("{} could not let go of everything", clientId, failure);
+        }
         if (!lifecycle.go(State.NOT_RUNNING)) lifecycle.go(State.ERROR);
     }
 
     /// Ends all threads and waits for them.
     ///
-    /// @param leavesGroup whether other instances are to take over at once
-    /// @return false if they take longer; they go on ending
-    public boolean close(Duration timeout, boolean leavesGroup) {
-        boolean isIdle = lifecycle.state() == State.CREATED;
-        if (lifecycle.go(State.PENDING_SHUTDOWN)) {
-            if (isIdle) finish();
-            else endThreads(leavesGroup);
-        }
+    /// @return false if they take longer, or the caller is one of them; they go on ending
+    public boolean close(Duration timeout, GroupMembershipOperation membership) {
+        if (lifecycle.go(State.PENDING_SHUTDOWN)) endThreads(leavesGroup(membership));
+        if (isOwnThread()) return lifecycle.isOver();
         try {
-            long timeoutMs = timeout.compareTo(Duration.ofMillis(Long.MAX_VALUE)) >= 0
-                    ? Long.MAX_VALUE : timeout.toMillis();
-            return lifecycle.awaitEnd(timeoutMs);
+            return lifecycle.awaitEnd(TimeUnit.MILLISECONDS.convert(timeout));
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }
+    }
+
+    /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, or without
+    /// another instance that would take them, and would only keep a successor waiting.
+    private synchronized boolean leavesGroup(GroupMembershipOperation membership) {
+        return switch (membership) {
+            case LEAVE_GROUP -> true;
+            case REMAIN_IN_GROUP -> false;
+            case DEFAULT -> application != null && !application.clients().isStatic()
+                    && (!directory.isKept() || threads.values().stream().anyMatch(TaskLoop::isAlone));
+        };
     }
 
     /// One thread more.
     ///
     /// @return its name; empty if the instance does not run
     public synchronized Optional<String> addThread() {
-        if (!lifecycle.isAlive()) return Optional.empty();
+        // The cleaner begins with the first threads, when the global stores are filled.
+        if (!lifecycle.isAlive() || cleaner == null || application.lastPlan().subTopologies().isEmpty()) {
+            return Optional.empty();
+        }
         int number = 1;
         while (threads.containsKey(number)) number++;
         return Optional.of(startThread(number).name());
     }
 
-    /// One thread less, which gives its tasks to the others.
-    public Optional<String> removeThread() {
-        TaskLoop last;
+    /// One thread less, which gives its tasks to the others. Waits until it has gone, unless it is the caller.
+    ///
+    /// @throws TimeoutException if that takes longer; it goes on ending
+    public Optional<String> removeThread(Duration timeout) {
+        String caller = Thread.currentThread().getName();
+        TaskLoop chosen;
         synchronized (this) {
-            if (!lifecycle.isAlive() || threads.isEmpty()) return Optional.empty();
-            last = ((TreeMap<Integer, TaskLoop>) threads).lastEntry().getValue();
+            if (!lifecycle.isAlive()) return Optional.empty();
+            chosen = threads.values().stream().filter(each -> !each.isEnding())
+                    .min(Comparator.comparing(each -> each.name().equals(caller))).orElse(null);
+            if (chosen == null) return Optional.empty();
+            chosen.end(true);
         }
-        last.end(true);
-        return Optional.of(last.name());
+        try {
+            if (chosen.name().equals(caller) || chosen.awaitEnd(TimeUnit.MILLISECONDS.convert(timeout))) {
+                return Optional.of(chosen.name());
+            }
+        } catch (InterruptedException interrupted) {
+            throw new InterruptException(interrupted);
+        }
+        throw new TimeoutException(chosen.name() + " has not ended within " + timeout.toMillis()
+                + " ms. It goes on ending; metadataForLocalThreads() shows it until it has.");
     }
 
     public boolean isPaused() {
@@ -343,7 +435,8 @@ public final class Engine {
     }
 
     public Set<ThreadMetadata> threads() {
-        return overview == null ? Set.of() : overview.threads(states());
+        if (overview != null) return overview.threads(states());
+        return lifecycle.state() == State.CREATED ? Overview.unstarted(clientId, threadCount) : Set.of();
     }
 
     public Map<MetricName, ? extends Metric> metrics() {
@@ -352,7 +445,7 @@ public final class Engine {
 
     /// By store and partition.
     public Map<String, Map<Integer, LagInfo>> lags() {
-        queries();
+        if (!lifecycle.isAlive()) return Map.of();
         return overview.lags(states().keySet());
     }
 
@@ -369,6 +462,11 @@ public final class Engine {
     }
 
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
+        InstanceQueries.mustBeKnown(queries == null ? topology.blueprint().plan(config, List.of())
+                : application.lastPlan(), request.getStoreName());
+        if (lifecycle.state().hasStartedOrFinishedShuttingDown()) {
+            throw new StreamsStoppedException("The instance is " + lifecycle.state() + " and answers no more");
+        }
         return queries().query(request);
     }
 
@@ -386,11 +484,20 @@ public final class Engine {
     }
 
     /// Deletes the application's state on this machine.
-    public void cleanUp() {
+    public synchronized void cleanUp() {
         if (!lifecycle.isOver() && lifecycle.state() != State.CREATED) {
             throw new IllegalStateException("State is cleaned up before start() or after close(); this"
                     + " instance is " + lifecycle.state());
         }
+        List<String> staying = directory.formerMembers();
         directory.wipeAll();
+        // Without its state nothing comes back to the tasks that the group keeps for these members.
+        if (lifecycle.state() == State.CREATED) {
+            formerMembers.addAll(staying);
+        } else if (!staying.isEmpty() && application != null && !application.clients().isStatic()) {
+            try (Admin admin = InnerClients.briefAdmin(config, clientId)) {
+                forget(admin, staying);
+            }
+        }
     }
 }

@@ -1,23 +1,28 @@
 package moldau.streams.engine.run;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.header.Headers;
+import moldau.streams.engine.clients.PolledRecords;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.task.TaskOutput;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.StreamsException;
+import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
@@ -29,119 +34,182 @@ final class GlobalStores implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(GlobalStores.class);
     private static final Duration POLL = Duration.ofMillis(100);
 
+    /// How often the stores note how far they are, which a restart goes on from.
+    private static final long CHECKPOINT_MS = 10_000;
+
     private final Application application;
     private final TopologyPlan plan;
     private final Consumer<Throwable> failed;
-    private final CountDownLatch filled = new CountDownLatch(1);
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Void> filled = new CompletableFuture<>();
+    /// The name of the store that each partition fills.
+    private final Map<TopicPartition, String> inputs = new TreeMap<>();
+    /// The last offset of each partition that its store has.
+    private final Map<TopicPartition, Long> applied = new HashMap<>();
+    private volatile Thread thread;
     private volatile Map<String, StateStore> stores = Map.of();
     private volatile boolean isEnding;
+    private StreamTask task;
 
-    /// @param failed is told what ended the thread
+    /// @param failed is told what ended the thread, once the stores have been filled
     GlobalStores(Application application, TopologyPlan plan, Consumer<Throwable> failed) {
         this.application = application;
         this.plan = plan;
         this.failed = failed;
-        if (!plan.globalTables().isEmpty()) return;
-        filled.countDown();
-        ended.countDown();
     }
 
-    void start(String name) {
-        if (!plan.globalTables().isEmpty()) Thread.ofPlatform().name(name).start(this);
-    }
-
-    /// By name, complete up to what their topics had when the instance started. Waits until they are.
-    Map<String, StateStore> stores() {
+    /// Starts the thread, and waits until the stores have what their topics have now, or the instance ends.
+    ///
+    /// @throws StreamsException if they cannot be filled
+    void fill(String threadName) {
+        if (plan.globalTables().isEmpty()) return;
+        thread = Thread.ofPlatform().name(threadName).start(this);
         try {
-            filled.await();
-            return stores;
+            filled.get();
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof StreamsException own) throw own;
+            throw new StreamsException("The global stores could not be filled: " + failure.getCause().getMessage(),
+                    failure.getCause());
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }
     }
 
-    /// What there is now, for queries.
-    Map<String, StateStore> shown() {
+    /// By name; none until they are filled.
+    Map<String, StateStore> stores() {
         return stores;
+    }
+
+    boolean isOwnThread() {
+        return Thread.currentThread() == thread;
     }
 
     @Override
     public void run() {
-        StreamTask task = null;
-        try (var reader = moldau.client.Consumer.open(
-                application.world(), application.clients().globalConsumer())) {
-            Set<TopicPartition> inputs = inputs();
-            task = new StreamTask(new TaskId(TopologyPlan.GLOBALS, TopologyPlan.GLOBALS), plan.globals(), inputs,
-                    new Surroundings(application.config(), NoOutput.OUTPUT, new Cache(0),
-                            application.directory().path().toFile(), Map.of()));
-            task.open();
-            task.activate(application.world().clock().wallMs());
-            reader.assign(inputs);
-            reader.seekToBeginning(inputs);
-            Map<TopicPartition, Long> ends = application.admin().offsets(inputs, Admin.LATEST);
-            while (!isEnding && !isRead(reader, ends)) read(reader, task);
-            stores = Map.copyOf(task.stateStores());
-            filled.countDown();
-            while (!isEnding) read(reader, task);
+        Throwable failure = null;
+        try (TaskConsumer reader = application.clients().globalConsumer(application.clientId())) {
+            findInputs();
+            if (!isEnding) restore(reader);
+            if (!isEnding) follow(reader);
         } catch (Throwable why) {
-            failed.accept(why);
-        } finally {
-            close(task);
+            failure = why;
         }
+        close(failure == null);
+        if (failure == null) filled.complete(null);
+        else if (!filled.completeExceptionally(failure)) failed.accept(Refusals.forProgram(failure));
     }
 
-    private Set<TopicPartition> inputs() {
+    private void findInputs() {
         Map<String, Integer> counts = application.topics().partitions();
-        Set<TopicPartition> inputs = new TreeSet<>();
         for (TopologyPlan.GlobalTable each : plan.globalTables()) {
+            String store = each.parts().store().name();
             Integer count = counts.get(each.topic());
             if (count == null) {
-                throw new MissingSourceTopicException("The topic " + each.topic() + " of the global store "
-                        + each.parts().store().name() + " does not exist. Create it and start the"
-                        + " application again.");
+                throw new MissingSourceTopicException("The topic " + each.topic() + " of the global store " + store
+                        + " does not exist. Create it and start the application again.");
             }
-            for (int i = 0; i < count; i++) inputs.add(new TopicPartition(each.topic(), i));
+            for (int i = 0; i < count; i++) inputs.put(new TopicPartition(each.topic(), i), store);
         }
-        return inputs;
     }
 
-    private static boolean isRead(moldau.client.Consumer reader, Map<TopicPartition, Long> ends) {
-        for (var each : ends.entrySet()) {
-            if (reader.position(each.getKey()) < each.getValue()) return false;
+    private void open() {
+        task = new StreamTask(new TaskId(TopologyPlan.GLOBALS, TopologyPlan.GLOBALS), plan.globals(), inputs.keySet(),
+                new Surroundings(application.config(), NoOutput.OUTPUT, new Cache(0),
+                        application.directory().path().toFile(), Map.of()));
+        task.open();
+        applied.clear();
+        inputs.forEach((input, name) -> {
+            StateStore store = task.stateStores().get(name);
+            Long last = store.managesOffsets() ? store.committedOffset(input) : null;
+            if (last != null) applied.put(input, last);
+        });
+    }
+
+    /// Reads from where the stores are to where their topics end now.
+    private void restore(TaskConsumer reader) {
+        open();
+        Map<TopicPartition, Long> starts = application.admin().offsets(inputs.keySet(), Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = reader.endOffsets(inputs.keySet());
+        if (applied.entrySet().stream().anyMatch(each -> each.getValue() + 1 < starts.get(each.getKey())
+                || each.getValue() >= ends.get(each.getKey()))) {
+            LOG.warn("The global stores are not of their topics any more: they are made anew");
+            task.closeAndWipe();
+            open();
         }
-        return true;
+        task.activate(application.hooks().wallMs().getAsLong());
+        reader.assign(inputs.keySet());
+        StateRestoreListener listener = application.hooks().restoreListener();
+        Map<TopicPartition, Long> counts = new TreeMap<>();
+        inputs.forEach((input, store) -> {
+            long next = applied.containsKey(input) ? applied.get(input) + 1 : starts.get(input);
+            reader.seek(input, next);
+            counts.put(input, 0L);
+            listener.onRestoreStart(input, store, next, ends.get(input));
+        });
+        while (!isEnding && !counts.isEmpty()) {
+            for (PolledRecords each : read(reader)) {
+                TopicPartition input = each.partition();
+                if (counts.computeIfPresent(input, (_, count) -> count + each.records().size()) == null) continue;
+                listener.onBatchRestored(input, inputs.get(input), applied.get(input), each.records().size());
+            }
+            for (TopicPartition each : List.copyOf(counts.keySet())) {
+                if (reader.position(each) < ends.get(each)) continue;
+                listener.onRestoreEnd(each, inputs.get(each), counts.remove(each));
+            }
+        }
     }
 
-    private void read(moldau.client.Consumer reader, StreamTask task) {
-        List<PolledRecords> came = PolledRecords.of(reader.poll(POLL));
-        for (PolledRecords each : came) task.add(each.partition(), each.records());
-        if (came.isEmpty()) return;
-        long nowMs = application.world().clock().wallMs();
-        while (task.process(nowMs)) nowMs = application.world().clock().wallMs();
+    private void follow(TaskConsumer reader) {
+        stores = Map.copyOf(task.stateStores());
+        filled.complete(null);
+        long checkpointAtMs = 0;
+        while (!isEnding) {
+            read(reader);
+            long nowMs = application.world().clock().nowMs();
+            if (nowMs < checkpointAtMs || !task.hasProgressed()) continue;
+            checkpointAtMs = nowMs + CHECKPOINT_MS;
+            checkpoint();
+        }
     }
 
-    private void close(StreamTask task) {
-        filled.countDown();
+    private List<PolledRecords> read(TaskConsumer reader) {
+        List<PolledRecords> came = reader.poll(POLL);
+        long nowMs = application.hooks().wallMs().getAsLong();
+        for (PolledRecords each : came) {
+            task.add(each.partition(), each.records());
+            while (task.buffered(each.partition()) > 0) task.process(nowMs);
+            applied.put(each.partition(), each.records().getLast().offset());
+        }
+        return came;
+    }
+
+    private void checkpoint() {
+        task.prepareCommit();
+        task.committed();
+        task.stateStores().forEach((name, store) -> {
+            Map<TopicPartition, Long> its = new HashMap<>(applied);
+            its.keySet().removeIf(input -> !inputs.get(input).equals(name));
+            store.commit(its);
+        });
+    }
+
+    private void close(boolean isClean) {
+        if (task == null) return;
         try {
-            if (task != null) task.close(true);
-        } catch (RuntimeException failure) {
+            Cleanup cleanup = new Cleanup();
+            if (isClean) cleanup.run(this::checkpoint);
+            cleanup.run(() -> task.close(isClean));
+            cleanup.rethrow();
+        } catch (Throwable failure) {
             LOG.error("The global stores could not be closed", failure);
-        } finally {
-            ended.countDown();
         }
-    }
-
-    /// Has nobody wait any more: the instance ends before it has begun.
-    void giveUp() {
-        if (filled.getCount() > 0) isEnding = true;
     }
 
     /// Ends the thread and waits for it.
     void end() {
         isEnding = true;
+        if (thread == null || isOwnThread()) return;
         try {
-            ended.await();
+            thread.join();
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import moldau.base.fault.Malformed;
 import moldau.client.Admin;
 import moldau.client.Assignor;
+import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -31,13 +32,14 @@ final class GroupLeader {
 
     private final Application application;
     private RuntimeException failure;
+    private int instanceCount;
 
     GroupLeader(Application application) {
         this.application = application;
     }
 
     /// Shares out, whatever happens: what goes wrong is told to all members.
-    Assignor.Plan share(List<Assignor.Member> members, Map<String, Integer> counts) {
+    Assignor.Plan assign(List<Assignor.Member> members, Map<String, Integer> counts) {
         AssignmentRound round;
         try {
             round = new AssignmentRound(members);
@@ -47,9 +49,10 @@ final class GroupLeader {
                     + strange.getMessage(), strange);
         }
         failure = null;
+        instanceCount = round.instanceCount();
         if (round.isToEnd()) return new Assignor.Plan(round.refuse(ThreadAssignment.SHUT_DOWN), counts);
         try {
-            return share(round);
+            return assign(round);
         } catch (MissingSourceTopicException missing) {
             failure = missing;
             return new Assignor.Plan(round.refuse(ThreadAssignment.MISSING_TOPIC), counts);
@@ -64,39 +67,51 @@ final class GroupLeader {
         return failure;
     }
 
-    private Assignor.Plan share(AssignmentRound round) {
+    /// How many instances took part when this thread assigned last.
+    int instanceCount() {
+        return instanceCount;
+    }
+
+    private Assignor.Plan assign(AssignmentRound round) {
         Map<String, Integer> known = application.topics().partitions();
         TopologyPlan plan = application.plan(known.keySet());
         TaskLayout layout = new TaskLayout(plan, known);
         application.topics().prepare(layout.internalTopics(application.windowRetentionMs()));
-        return new Assignor.Plan(round.assign(jobs(plan, layout), application.rules(),
+        return new Assignor.Plan(round.assign(tasks(plan, layout), application.rules(),
                 application.probeAtMs()), layout.counts());
     }
 
-    private List<AssignableTask> jobs(TopologyPlan plan, TaskLayout layout) {
+    private List<AssignableTask> tasks(TopologyPlan plan, TaskLayout layout) {
         Map<TaskId, Set<TopicPartition>> changelogs = new HashMap<>();
         Set<TopicPartition> all = new TreeSet<>();
         Map<TaskId, Set<TopicPartition>> inputs = layout.inputs();
         for (TaskId task : inputs.keySet()) {
             Set<TopicPartition> its = new TreeSet<>();
             for (SubTopology.ChangelogTopic each : plan.subTopology(task.subtopology()).changelogs().values()) {
-                its.add(new TopicPartition(each.name(), task.partition()));
+                TopicPartition changelog = new TopicPartition(each.name(), task.partition());
+                if (!each.isSource() || inputs.get(task).contains(changelog)) its.add(changelog);
             }
             changelogs.put(task, its);
             all.addAll(its);
         }
-        Map<TopicPartition, Long> ends = ends(all);
-        List<AssignableTask> jobs = new ArrayList<>();
-        inputs.forEach((task, its) -> jobs.add(new AssignableTask(
+        Map<TopicPartition, Long> ends = ends(all, layout.counts().keySet());
+        List<AssignableTask> tasks = new ArrayList<>();
+        inputs.forEach((task, its) -> tasks.add(new AssignableTask(
                 task, its, !changelogs.get(task).isEmpty(), sum(changelogs.get(task), ends))));
-        return jobs;
+        return tasks;
     }
 
     /// Empty if the brokers do not say it: then tasks stay where they are.
-    private Map<TopicPartition, Long> ends(Collection<TopicPartition> changelogs) {
+    private Map<TopicPartition, Long> ends(Collection<TopicPartition> changelogs, Set<String> inputs) {
         if (changelogs.isEmpty()) return Map.of();
         try {
-            return application.admin().offsets(changelogs, Admin.LATEST);
+            Map<TopicPartition, Long> ends = new HashMap<>(application.admin().offsets(changelogs, Admin.LATEST));
+            if (changelogs.stream().noneMatch(each -> inputs.contains(each.topic()))) return ends;
+            // No store has more of an input than the group has committed.
+            Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
+            ends.replaceAll((changelog, end) -> !inputs.contains(changelog.topic()) ? end
+                    : committed.containsKey(changelog) ? committed.get(changelog).offset() : 0);
+            return ends;
         } catch (Refused | Unreachable failure) {
             LOG.warn("Nobody says how long the changelogs are, so tasks stay where they are: {}",
                     failure.getMessage());

@@ -11,10 +11,10 @@ final class Hosts {
     private volatile Map<HostInfo, Set<TopicPartition>> active = Map.of();
     private volatile Map<HostInfo, Set<TopicPartition>> standby = Map.of();
 
-    void learn(ThreadAssignment orders) {
-        if (orders.error() != ThreadAssignment.NONE) return;
-        active = orders.activeByHost();
-        standby = orders.standbyByHost();
+    void learn(ThreadAssignment assignment) {
+        if (assignment.error() != ThreadAssignment.NONE) return;
+        active = assignment.activeByHost();
+        standby = assignment.standbyByHost();
     }
 
     /// Inputs of the tasks that run there.

@@ -18,6 +18,7 @@ import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.errors.InvalidStateStorePartitionException;
 import moldau.streams.errors.StateStoreMigratedException;
+import moldau.streams.errors.StreamsRebalancingException;
 import moldau.streams.errors.UnknownStateStoreException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.query.FailureReason;
@@ -50,23 +51,34 @@ final class InstanceQueries {
     }
 
     private Set<String> globalNames() {
+        return globalNames(plan.get());
+    }
+
+    private static Set<String> globalNames(TopologyPlan plan) {
         Set<String> names = new TreeSet<>();
-        for (TopologyPlan.GlobalTable each : plan.get().globalTables()) names.add(each.parts().store().name());
+        for (TopologyPlan.GlobalTable each : plan.globalTables()) names.add(each.parts().store().name());
         return names;
     }
 
     /// Names of all stores.
     Set<String> names() {
-        Set<String> names = new TreeSet<>(globalNames());
-        for (SubTopology each : plan.get().subTopologies()) names.addAll(each.stores().keySet());
+        return names(plan.get());
+    }
+
+    private static Set<String> names(TopologyPlan plan) {
+        Set<String> names = globalNames(plan);
+        for (SubTopology each : plan.subTopologies()) names.addAll(each.stores().keySet());
         return names;
     }
 
     private void mustBeKnown(String store) {
-        Set<String> names = names();
+        mustBeKnown(plan.get(), store);
+    }
+
+    static void mustBeKnown(TopologyPlan plan, String store) {
+        Set<String> names = names(plan);
         if (!names.contains(store)) {
-            throw new UnknownStateStoreException(
-                    "The topology has no store " + store + ", but " + names);
+            throw new UnknownStateStoreException("The topology has no store " + store + ", but " + names);
         }
     }
 
@@ -111,11 +123,17 @@ final class InstanceQueries {
     private <S> List<S> find(StoreQueryParameters<?> asked, String name, QueryableStoreType<S> type) {
         List<S> found = new ArrayList<>();
         StateStore global = globalStores.get().get(name);
-        if (global != null) return List.of((S) checked(global, type));
+        if (global != null && global.isOpen()) return List.of((S) checked(global, type));
         for (OpenTask each : open.get()) {
+            if (asked.partition() != null && asked.partition() != each.id().partition()) continue;
+            // Without this partition, its keys would seem to have no values.
+            if (each.stage() == HeldTask.Stage.RESTORING && !asked.staleStoresEnabled()
+                    && plan.get().subTopology(each.id().subtopology()).stores().containsKey(name)) {
+                throw new StreamsRebalancingException("Partition " + each.id().partition() + " of store " + name
+                        + " is being restored. Ask again, or take what is there with enableStaleStores().");
+            }
             StateStore store = each.stores().get(name);
             if (store == null || !each.isRunning() && !asked.staleStoresEnabled()) continue;
-            if (asked.partition() != null && asked.partition() != each.id().partition()) continue;
             found.add((S) checked(store, type));
         }
         if (!found.isEmpty()) return found;

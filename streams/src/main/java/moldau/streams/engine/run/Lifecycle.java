@@ -1,5 +1,7 @@
 package moldau.streams.engine.run;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import static moldau.streams.KafkaStreams.State.CREATED;
 import static moldau.streams.KafkaStreams.State.ERROR;
 import static moldau.streams.KafkaStreams.State.NOT_RUNNING;
@@ -18,16 +20,8 @@ import org.slf4j.LoggerFactory;
 /// The states of an instance, one after the other, and who is told of them.
 final class Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
-    private static final Map<State, Set<State>> NEXT = Map.of(
-            CREATED, Set.of(REBALANCING, PENDING_SHUTDOWN),
-            REBALANCING, Set.of(RUNNING, PENDING_SHUTDOWN, PENDING_ERROR),
-            RUNNING, Set.of(REBALANCING, PENDING_SHUTDOWN, PENDING_ERROR),
-            PENDING_SHUTDOWN, Set.of(NOT_RUNNING),
-            PENDING_ERROR, Set.of(ERROR),
-            NOT_RUNNING, Set.of(),
-            ERROR, Set.of());
-
     private final String name;
+    private final CountDownLatch over = new CountDownLatch(1);
     private State state = CREATED;
     private KafkaStreams.StateListener listener;
 
@@ -53,19 +47,18 @@ final class Lifecycle {
         State before;
         KafkaStreams.StateListener told;
         synchronized (this) {
-            if (!NEXT.get(state).contains(next)) return false;
+            if (state == next || !state.isValidTransition(next)) return false;
             before = state;
             state = next;
             told = listener;
-            notifyAll();
         }
         LOG.info("{} goes from {} to {}", name, before, next);
-        if (told == null) return true;
         try {
-            told.onChange(next, before);
-        } catch (RuntimeException failure) {
+            if (told != null) told.onChange(next, before);
+        } catch (Throwable failure) {
             LOG.error("The state listener failed at {}", next, failure);
         }
+        if (next.hasCompletedShutdown()) over.countDown();
         return true;
     }
 
@@ -78,16 +71,10 @@ final class Lifecycle {
         return state == REBALANCING || state == RUNNING;
     }
 
-    /// Waits until nothing runs any more.
+    /// Waits until nothing runs any more, and the listener has heard of it.
     ///
     /// @return false if that takes longer
-    synchronized boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        long deadline = System.nanoTime() + timeoutMs * 1_000_000;
-        while (!isOver()) {
-            long leftMs = timeoutMs == Long.MAX_VALUE ? 60_000 : (deadline - System.nanoTime()) / 1_000_000;
-            if (leftMs <= 0) return false;
-            wait(leftMs);
-        }
-        return true;
+    boolean awaitEnd(long timeoutMs) throws InterruptedException {
+        return over.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

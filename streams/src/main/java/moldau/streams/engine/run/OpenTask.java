@@ -1,18 +1,23 @@
 package moldau.streams.engine.run;
 
 import java.util.Map;
-import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsMetrics;
+import moldau.streams.TaskMetadata;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 
 /// A task as other threads may see it: what it is about, and its stores.
 ///
+/// @param stores none while it waits to be opened
 /// @param changelogs the partition that restores a store, by store
-record OpenTask(TaskId id, HeldTask.Stage stage, Set<TopicPartition> inputs, Map<String, StateStore> stores,
+record OpenTask(TaskId id, HeldTask.Stage stage, TaskMetadata progress, Map<String, StateStore> stores,
         Map<String, TopicPartition> changelogs, StreamsMetrics metrics) {
     boolean isRunning() {
         return stage == HeldTask.Stage.RUNNING;
+    }
+
+    boolean isStandby() {
+        return stage == HeldTask.Stage.STANDBY;
     }
 }

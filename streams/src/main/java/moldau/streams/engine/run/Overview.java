@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.Admin;
@@ -17,6 +16,7 @@ import moldau.client.common.MetricName;
 import moldau.streams.LagInfo;
 import moldau.streams.TaskMetadata;
 import moldau.streams.ThreadMetadata;
+import moldau.streams.engine.clients.InnerClients;
 
 /// What an instance tells of its threads and tasks.
 final class Overview {
@@ -33,24 +33,26 @@ final class Overview {
         states.forEach((thread, state) -> {
             Set<TaskMetadata> active = new HashSet<>();
             Set<TaskMetadata> standby = new HashSet<>();
-            for (OpenTask each : thread.shown()) {
-                (each.stage() == HeldTask.Stage.STANDBY ? standby : active).add(task(thread, each));
-            }
-            int number = thread.number();
-            all.add(new LocalThread(thread.name(), state.name(), active, standby,
-                    clientId + "-consumer-" + number, clientId + "-restore-consumer-" + number,
-                    Set.of(clientId + "-producer-" + number), clientId + "-admin"));
+            for (OpenTask each : thread.shown()) (each.isStandby() ? standby : active).add(each.progress());
+            all.add(thread(clientId, thread.name(), state, active, standby));
         });
         return all;
     }
 
-    private static TaskMetadata task(TaskLoop thread, OpenTask task) {
-        Map<TopicPartition, Long> committed = new TreeMap<>();
-        for (TopicPartition each : task.inputs()) {
-            var at = thread.committed().get(each);
-            if (at != null) committed.put(each, at.offset());
+    /// The threads that an instance is going to have.
+    static Set<ThreadMetadata> unstarted(String clientId, int count) {
+        Set<ThreadMetadata> all = new HashSet<>();
+        for (int number = 1; number <= count; number++) {
+            all.add(thread(clientId, clientId + "-StreamThread-" + number, ThreadState.CREATED, Set.of(), Set.of()));
         }
-        return new LocalTask(task.id(), task.inputs(), committed, Map.of(), Optional.empty());
+        return all;
+    }
+
+    private static ThreadMetadata thread(
+            String clientId, String name, ThreadState state, Set<TaskMetadata> active, Set<TaskMetadata> standby) {
+        return new LocalThread(name, state.name(), active, standby, InnerClients.consumerId(name),
+                InnerClients.restoreConsumerId(name), Set.of(InnerClients.producerId(name)),
+                InnerClients.adminId(clientId));
     }
 
     /// How far the stores that are here have their changelogs, by store and partition.
@@ -90,7 +92,9 @@ final class Overview {
         Map<TaskLoop, ThreadState> then = new HashMap<>(states);
         then.forEach((thread, state) -> {
             thread.meters().addTo(all, state::name);
-            for (OpenTask each : thread.shown()) all.putAll(each.metrics().metrics());
+            for (OpenTask each : thread.shown()) {
+                if (each.metrics() != null) all.putAll(each.metrics().metrics());
+            }
         });
         return all;
     }

@@ -130,7 +130,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
 
     @Override
     public Consumer reader() {
-        return Consumer.open(application.world(), application.clients().queryConsumer());
+        return application.clients().queryConsumer(application.clientId());
     }
 
     @Override

@@ -1,30 +1,25 @@
 package moldau.streams.engine.run;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.Event;
-import moldau.client.Producer;
 import moldau.client.Receipt;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
-import moldau.client.common.errors.InvalidPidMappingException;
-import moldau.client.common.errors.InvalidProducerEpochException;
-import moldau.client.common.errors.ProducerFencedException;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
 import moldau.client.common.errors.RetriableException;
 import moldau.client.common.errors.Translation;
-import moldau.client.common.errors.UnknownProducerIdException;
 import moldau.client.common.header.Headers;
-import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.engine.clients.ProducerRecords;
+import moldau.streams.engine.clients.TaskProducer;
 import moldau.streams.engine.task.TaskOutput;
 import moldau.streams.errors.ProductionExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler.Response;
@@ -33,7 +28,6 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.processor.TaskId;
-import moldau.wire.batch.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class RecordSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordSender.class);
 
-    private final Producer producer;
+    private final TaskProducer producer;
     private final ProductionExceptionHandler handler;
     /// Offsets of the last records by partition, for topics whose offsets are wanted.
     private final Map<TopicPartition, Long> lastOffsets = new HashMap<>();
@@ -55,7 +49,7 @@ final class RecordSender implements AutoCloseable {
     private final Set<TaskId> corrupted = new HashSet<>();
 
     /// @param isTransactional whether all is to be read once it is committed, and not before
-    RecordSender(Producer producer, ProductionExceptionHandler handler, boolean isTransactional) {
+    RecordSender(TaskProducer producer, ProductionExceptionHandler handler, boolean isTransactional) {
         this.isTransactional = isTransactional;
         this.producer = producer;
         this.handler = handler;
@@ -69,7 +63,7 @@ final class RecordSender implements AutoCloseable {
             @Override
             public void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
                     Headers headers) {
-                Event event = new Event(topic, partition, timestampMs, key, value, wire(headers));
+                Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
                 producer.send(event, new Errand(RecordSender.this, task, event, changelogs.contains(topic)));
             }
@@ -78,22 +72,12 @@ final class RecordSender implements AutoCloseable {
             public int partitions(String topic) {
                 try {
                     return producer.partitions(topic);
-                } catch (Refused | Unreachable refused) {
+                } catch (Refused | Unreachable | KafkaException refused) {
                     throw new StreamsException("Topic " + topic + " cannot be written to: "
                             + refused.getMessage(), Translation.of(refused));
                 }
             }
         };
-    }
-
-    private static List<Header> wire(Headers headers) {
-        if (headers == null) return List.of();
-        List<Header> all = null;
-        for (var each : headers) {
-            if (all == null) all = new ArrayList<>();
-            all.add(Header.of(each.key(), each.value()));
-        }
-        return all == null ? List.of() : all;
     }
 
     /// What is remembered of a record until it is written.
@@ -109,6 +93,23 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
+    /// A record that stands for one that failed. If it is lost too, the input must not count as done.
+    private record DeadLetter(RecordSender sender, TaskId task, String topic) implements Receipt {
+        @Override
+        public void written(TopicPartition partition, long offset, long timestampMs) {}
+
+        @Override
+        public void refused(RuntimeException why) {
+            sender.fail(task, topic, Translation.of(why));
+        }
+    }
+
+    private synchronized void fail(TaskId task, String topic, KafkaException why) {
+        if (failure != null || isGivingUp) return;
+        failure = new StreamsException(
+                "Task " + task + " could not write to topic " + topic + ": " + why.getMessage(), why, task);
+    }
+
     private synchronized void note(TopicPartition partition, long offset) {
         lastOffsets.merge(partition, offset, Math::max);
     }
@@ -118,7 +119,7 @@ final class RecordSender implements AutoCloseable {
         KafkaException why = Translation.of(thrown);
         synchronized (this) {
             if (isGivingUp || isTransactional && failure != null) return;
-            if (isFenced(why)) {
+            if (Refusals.isMigration(why)) {
                 failure = new TaskMigratedException("Another instance has taken over the transactions of"
                         + " this thread: " + why.getMessage(), why);
                 return;
@@ -126,17 +127,14 @@ final class RecordSender implements AutoCloseable {
         }
         Response response;
         try {
-            response = handler.handleError(new SendContext(task), record(event), why);
-        } catch (RuntimeException broken) {
+            response = handler.handleError(new SendContext(task), ProducerRecords.of(event), why);
+        } catch (Throwable broken) {
             LOG.error("The production exception handler failed itself", broken);
             response = null;
         }
         if (response != null) {
             for (ProducerRecord<byte[], byte[]> letter : response.deadLetterQueueRecords()) {
-                producer.send(event(letter)).exceptionally(lost -> {
-                    LOG.error("A record for the dead-letter topic was lost", lost);
-                    return null;
-                });
+                producer.send(ProducerRecords.event(letter), new DeadLetter(this, task, letter.topic()));
             }
         }
         if (response != null && response.result() == Result.RESUME) {
@@ -147,29 +145,10 @@ final class RecordSender implements AutoCloseable {
         synchronized (this) {
             if (response != null && response.result() == Result.RETRY && why instanceof RetriableException) {
                 corrupted.add(task);
-            } else if (failure == null) {
-                failure = new StreamsException("Task " + task + " could not write to topic "
-                        + event.topic() + ": " + why.getMessage(), why);
+            } else {
+                fail(task, event.topic(), why);
             }
         }
-    }
-
-    private static ProducerRecord<byte[], byte[]> record(Event event) {
-        RecordHeaders headers = new RecordHeaders();
-        for (Header each : event.headers()) {
-            ByteBuffer value = each.value();
-            byte[] bytes = value == null ? null : new byte[value.remaining()];
-            if (bytes != null) value.get(value.position(), bytes);
-            headers.add(each.key(), bytes);
-        }
-        return new ProducerRecord<>(event.topic(), event.partition() < 0 ? null : event.partition(),
-                event.timestampMs() < 0 ? null : event.timestampMs(), event.key(), event.value(), headers);
-    }
-
-    private static Event event(ProducerRecord<byte[], byte[]> letter) {
-        return new Event(letter.topic(), letter.partition() == null ? Event.ANY : letter.partition(),
-                letter.timestamp() == null ? Event.NOW : letter.timestamp(), letter.key(), letter.value(),
-                wire(letter.headers()));
     }
 
     /// Whether records may wait for others to go with them.
@@ -197,17 +176,11 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    private static boolean isFenced(KafkaException why) {
-        return why instanceof ProducerFencedException || why instanceof InvalidProducerEpochException
-                || why instanceof InvalidPidMappingException || why instanceof UnknownProducerIdException;
-    }
-
     /// Makes all that was sent be read, together with what the group has read for it.
     ///
-    /// @throws Refused if the group or the coordinator of transactions has gone on without this thread
+    /// It throws if the group or the coordinator of transactions has gone on without this thread.
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
-        if (!offsets.isEmpty()) producer.sendOffsetsToTransaction(offsets, group);
-        producer.commitTransaction();
+        producer.commit(offsets, group);
     }
 
     /// Has nobody ever read what was sent since the last commit.
@@ -216,7 +189,7 @@ final class RecordSender implements AutoCloseable {
         synchronized (this) {
             isGivingUp = true;
         }
-        producer.initTransactions();
+        producer.abort();
         synchronized (this) {
             isGivingUp = false;
             failure = null;
@@ -237,6 +210,11 @@ final class RecordSender implements AutoCloseable {
             corrupted.clear();
             throw new TaskCorruptedException(tasks);
         }
+    }
+
+    /// What the producer counts.
+    Map<MetricName, ? extends Metric> metrics() {
+        return producer.metrics();
     }
 
     @Override

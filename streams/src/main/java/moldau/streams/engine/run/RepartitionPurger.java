@@ -11,6 +11,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.topology.SubTopology;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,17 +30,19 @@ final class RepartitionPurger {
         this.application = application;
         this.everyMs = application.config().settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS);
         this.nextAtMs = application.world().clock().nowMs() + everyMs;
-    }
-
-    /// Which topics these are.
-    void of(Set<String> repartitionTopics) {
-        topics.addAll(repartitionTopics);
+        for (SubTopology each : application.lastPlan().subTopologies()) {
+            topics.addAll(each.repartitionTopics().keySet());
+        }
     }
 
     void committed(Map<TopicPartition, OffsetAndMetadata> offsets) {
         offsets.forEach((partition, next) -> {
             if (topics.contains(partition.topic())) done.put(partition, next.offset());
         });
+    }
+
+    /// Deletes what is due, without waiting for it.
+    void purge() {
         long nowMs = application.world().clock().nowMs();
         if (nowMs < nextAtMs || done.isEmpty() || !isUnderWay.compareAndSet(false, true)) return;
         nextAtMs = nowMs + everyMs;

@@ -13,6 +13,7 @@ final class Replay {
     final TopicPartition changelog;
     /// The changelog is an input of the task, read up to what the group has committed.
     final boolean isSource;
+    final boolean isStandby;
     final long begunAt;
     long next;
     long end;
@@ -23,6 +24,7 @@ final class Replay {
         this.store = log.store();
         this.changelog = log.changelog();
         this.isSource = log.isSource();
+        this.isStandby = held.stage == HeldTask.Stage.STANDBY;
         this.begunAt = next;
         this.next = next;
         this.end = end;

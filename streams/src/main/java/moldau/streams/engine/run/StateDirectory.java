@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ final class StateDirectory implements AutoCloseable {
 
     private final Path path;
     private final boolean isKept;
+    private final boolean groupMayWrite;
     private final Map<TaskId, Object> owners = new ConcurrentHashMap<>();
     private FileChannel lockFile;
     private FileLock lock;
@@ -50,7 +52,11 @@ final class StateDirectory implements AutoCloseable {
     StateDirectory(Path stateDir, String applicationId, boolean isKept, boolean groupMayWrite) {
         this.path = stateDir.resolve(applicationId);
         this.isKept = isKept;
-        if (!isKept) return;
+        this.groupMayWrite = groupMayWrite;
+        if (isKept) make();
+    }
+
+    private void make() {
         try {
             Files.createDirectories(path);
             if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
@@ -68,6 +74,7 @@ final class StateDirectory implements AutoCloseable {
     /// @throws StreamsException if another process has it
     void open() {
         if (!isKept || lock != null) return;
+        if (!Files.isDirectory(path)) make();
         try {
             lockFile = FileChannel.open(path.resolve(LOCK),
                     StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -215,6 +222,10 @@ final class StateDirectory implements AutoCloseable {
             delete(path.resolve("global"));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
+            Files.deleteIfExists(path.resolve(LOCK));
+            Files.deleteIfExists(path);
+        } catch (DirectoryNotEmptyException _) {
+            LOG.warn("{} stays, for it has files that are not the state of a task", path);
         } catch (IOException failure) {
             throw new StreamsException("The state in " + path + " cannot be deleted: " + failure, failure);
         } finally {

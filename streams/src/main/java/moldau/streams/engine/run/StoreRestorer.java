@@ -3,7 +3,6 @@ package moldau.streams.engine.run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,43 +10,60 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.client.Admin;
-import moldau.client.Consumer;
+import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.engine.clients.PolledRecords;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.StreamTask;
+import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
 
 /// Fills the stores of one thread's tasks from their changelogs: those of tasks that are to run up to
 /// the end, those of standby tasks for as long as they are here.
 final class StoreRestorer implements AutoCloseable {
+    /// How often standby tasks ask how far they may read inputs that are changelogs: as often as the group commits,
+    /// within these bounds.
+    private static final long ASK_MS_MIN = 200;
+    private static final long ASK_MS_MAX = 5_000;
+    /// That a store on standby gets between two notes of how far it is, which a restart goes on from.
+    private static final long CHECKPOINT_RECORDS = 100_000;
+
     private final Application application;
-    private final Consumer consumer;
+    private final TaskConsumer consumer;
     private final StateRestoreListener listener;
+    private final StandbyUpdateListener standbyListener;
     private final RestoreProgress progress;
     private final Map<TopicPartition, Replay> replays = new TreeMap<>();
     /// The next offset of each changelog, for other threads.
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
     /// Whether standby tasks came that had much to read.
     private boolean isCatchingUp;
+    private long askAtMs;
 
-    StoreRestorer(Application application, Consumer consumer, StateRestoreListener listener, String thread) {
+    StoreRestorer(Application application, TaskConsumer consumer, String thread) {
         this.application = application;
         this.consumer = consumer;
-        this.listener = listener;
+        this.listener = application.hooks().restoreListener();
+        this.standbyListener = application.hooks().standbyListener();
         this.progress = new RestoreProgress(thread, application.world().clock());
     }
 
-    /// Begins with tasks whose stores are open.
+    /// Begins with tasks whose stores are open. If the cluster does not answer, nothing has changed.
     ///
     /// @param committed offsets of the group, for changelogs that are inputs
     /// @return tasks whose stores are not of their changelogs: they have to begin with empty ones
-    Set<TaskId> begin(Collection<HeldTask> tasks, Map<TopicPartition, Long> committed) {
+    Set<TaskId> begin(Collection<HeldTask> tasks, Map<TopicPartition, Groups.Committed> committed) {
         Map<TopicPartition, StreamTask.ChangelogState> logs = new TreeMap<>();
         Map<TopicPartition, HeldTask> owners = new TreeMap<>();
         for (HeldTask held : tasks) {
             for (StreamTask.ChangelogState each : held.task.changelogs()) {
+                // A task that reads a larger topic beside this one may have no partition of it.
+                if (each.isSource() && !held.task.inputs().contains(each.changelog())) continue;
                 logs.put(each.changelog(), each);
                 owners.put(each.changelog(), held);
             }
@@ -65,52 +81,44 @@ final class StoreRestorer implements AutoCloseable {
         logs.forEach((changelog, log) -> {
             HeldTask held = owners.get(changelog);
             long next = log.lastOffset() < 0 ? starts.get(changelog) : log.lastOffset() + 1;
-            long end = log.isSource() ? committed.getOrDefault(changelog, 0L) : ends.get(changelog);
-            boolean follows = held.stage == HeldTask.Stage.STANDBY;
-            Replay replay = new Replay(held, log, next, follows && !log.isSource() ? Replay.NEVER : end);
-            replays.put(changelog, replay);
+            long end = held.stage == HeldTask.Stage.STANDBY ? Replay.NEVER : ends.get(changelog);
+            if (log.isSource()) end = Math.min(ends.get(changelog), offset(committed, changelog));
+            Replay before = replays.put(changelog, new Replay(held, log, next, end));
+            assert before == null : changelog + " is read for two stores";
             applied.put(changelog, next);
-            isCatchingUp |= follows;
-            if (!follows) listener.onRestoreStart(changelog, replay.store, next, end);
         });
         consumer.assign(replays.keySet());
-        logs.keySet().forEach(each -> consumer.seek(each, replays.get(each).next));
+        consumer.resume(logs.keySet());
+        for (TopicPartition each : logs.keySet()) {
+            Replay replay = replays.get(each);
+            consumer.seek(each, replay.next);
+            if (replay.isStandby) standbyListener.onUpdateStart(each, replay.store, replay.next);
+            else listener.onRestoreStart(each, replay.store, replay.next, Math.max(replay.next, replay.end));
+            isCatchingUp |= replay.isStandby;
+        }
         return strange;
     }
 
-    /// A standby task is to run: its stores are filled up to what is the end now.
-    void promote(HeldTask held, Map<TopicPartition, Long> committed) {
-        List<Replay> its = of(held);
-        Set<TopicPartition> changelogs = new HashSet<>();
-        for (Replay each : its) changelogs.add(each.changelog);
-        if (changelogs.isEmpty()) return;
-        Map<TopicPartition, Long> ends = application.admin().offsets(changelogs, Admin.LATEST);
-        for (Replay each : its) {
-            // What came while it was on standby kept nobody waiting.
-            each.count = 0;
-            each.end = each.isSource ? committed.getOrDefault(each.changelog, 0L) : ends.get(each.changelog);
-            listener.onRestoreStart(each.changelog, each.store, each.next, each.end);
-        }
+    private static long offset(Map<TopicPartition, Groups.Committed> committed, TopicPartition input) {
+        return committed.containsKey(input) ? committed.get(input).offset() : 0;
     }
 
-    /// What is committed may be applied by standby tasks, too.
-    void committed(Map<TopicPartition, Long> offsets) {
-        for (Replay each : replays.values()) {
-            if (each.isSource && each.held.stage == HeldTask.Stage.STANDBY) {
-                each.end = Math.max(each.end, offsets.getOrDefault(each.changelog, 0L));
-            }
+    /// A store whose changelog is an input has no more of it than the group has committed, also on standby.
+    private void followCommits() {
+        long nowMs = application.world().clock().nowMs();
+        if (nowMs < askAtMs) return;
+        askAtMs = nowMs + Math.clamp(application.config().commitIntervalMs(), ASK_MS_MIN, ASK_MS_MAX);
+        List<Replay> bounded = replays.values().stream().filter(each -> each.isSource && each.isStandby).toList();
+        if (bounded.isEmpty()) return;
+        Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
+        for (Replay each : bounded) {
+            each.end = Math.max(each.end, offset(committed, each.changelog));
+            if (!each.isDone()) consumer.resume(List.of(each.changelog));
         }
     }
 
     private List<Replay> of(HeldTask held) {
         return replays.values().stream().filter(each -> each.held == held).toList();
-    }
-
-    /// How many records of its changelogs a task's stores have; for the group's leader.
-    long offsetSum(HeldTask held) {
-        long sum = 0;
-        for (Replay each : of(held)) sum += each.next;
-        return sum;
     }
 
     /// How far the stores of a task are that is to run.
@@ -134,7 +142,11 @@ final class StoreRestorer implements AutoCloseable {
     boolean hasCaughtUp(long lagAcceptable) {
         if (!isCatchingUp) return false;
         for (Replay each : replays.values()) {
-            if (each.held.stage != HeldTask.Stage.STANDBY || each.isSource) continue;
+            if (!each.isStandby) continue;
+            if (each.isSource) {
+                if (each.end - each.next > lagAcceptable) return false;
+                continue;
+            }
             long lag = consumer.lag(each.changelog);
             if (lag < 0 || lag > lagAcceptable) return false;
         }
@@ -142,62 +154,82 @@ final class StoreRestorer implements AutoCloseable {
         return true;
     }
 
-    /// Whether a task that is to run waits for its stores.
-    boolean isUrgent() {
-        for (Replay each : replays.values()) if (each.held.stage == HeldTask.Stage.RESTORING) return true;
-        return false;
+    /// Whether the stores of a task that is to run are complete.
+    boolean isComplete(HeldTask held) {
+        return of(held).stream().allMatch(Replay::isDone);
     }
 
     /// Reads on for a while.
-    ///
-    /// @return tasks whose stores are complete; they are not followed any more
-    List<HeldTask> step(Duration timeout) {
-        if (replays.isEmpty()) return List.of();
-        for (PolledRecords each : PolledRecords.of(consumer.poll(timeout))) {
-            apply(replays.get(each.partition()), each.records());
-        }
-        Set<HeldTask> open = new HashSet<>();
-        Set<HeldTask> done = new HashSet<>();
+    void step(Duration timeout) {
+        if (replays.isEmpty()) return;
+        followCommits();
+        for (PolledRecords each : consumer.poll(timeout)) apply(replays.get(each.partition()), each.records());
         for (Replay each : replays.values()) {
-            if (each.held.stage != HeldTask.Stage.RESTORING) continue;
+            if (each.isStandby && !each.isSource) continue;
             // Gaps at the end, such as markers of transactions, are passed over without records.
-            each.next = Math.max(each.next, consumer.position(each.changelog));
-            (each.isDone() ? done : open).add(each.held);
+            each.next = Math.max(each.next, Math.min(each.end, consumer.position(each.changelog)));
         }
-        done.removeAll(open);
-        for (HeldTask each : done) leave(each);
         progress.told(replays.values());
-        return List.copyOf(done);
     }
 
     private void apply(Replay replay, List<ConsumerRecord<byte[], byte[]>> records) {
+        assert records.getFirst().offset() >= replay.begunAt : replay.changelog + " is read from before its start";
         List<ConsumerRecord<byte[], byte[]>> due = records;
         if (records.getLast().offset() >= replay.end) {
             due = new ArrayList<>();
             for (var each : records) if (each.offset() < replay.end) due.add(each);
             // The rest is read again when it may be.
             consumer.seek(replay.changelog, Math.max(replay.end, replay.next));
+            consumer.pause(List.of(replay.changelog));
         }
         if (due.isEmpty()) return;
+        assert !replay.held.isRunning() : "task " + replay.held.id + " is restored while it runs";
         replay.held.task.restore(replay.store, due);
         replay.next = due.getLast().offset() + 1;
+        boolean isNoteDue = replay.count / CHECKPOINT_RECORDS != (replay.count + due.size()) / CHECKPOINT_RECORDS;
         replay.count += due.size();
         applied.put(replay.changelog, replay.next);
-        if (replay.held.stage == HeldTask.Stage.RESTORING) {
+        if (replay.isStandby) {
+            if (isNoteDue) replay.held.task.checkpoint();
+            standbyListener.onBatchLoaded(
+                    replay.changelog, replay.store, replay.held.id, replay.next - 1, due.size(), endKnown(replay));
+        } else {
             listener.onBatchRestored(replay.changelog, replay.store, replay.next - 1, due.size());
         }
     }
 
-    /// The task runs, or is not here any more.
-    void leave(HeldTask held) {
-        for (Replay each : of(held)) {
+    private long endKnown(Replay replay) {
+        return replay.next + Math.max(0, consumer.lag(replay.changelog));
+    }
+
+    /// Stops reading for a task: it is to run, to change its role, or to go.
+    ///
+    /// @param reason what those are told who listen to standby tasks
+    void leave(HeldTask held, StandbyUpdateListener.SuspendReason reason) {
+        List<Replay> its = of(held);
+        if (its.isEmpty()) return;
+        for (Replay each : its) {
             replays.remove(each.changelog);
             applied.remove(each.changelog);
-            if (held.stage != HeldTask.Stage.RESTORING) continue;
-            if (each.isDone()) listener.onRestoreEnd(each.changelog, each.store, each.count);
-            else listener.onRestoreSuspended(each.changelog, each.store, each.count);
         }
-        consumer.assign(replays.keySet());
+        try {
+            for (Replay each : its) {
+                if (each.isStandby) {
+                    standbyListener.onUpdateSuspended(
+                            each.changelog, each.store, each.next - 1, endKnown(each), reason);
+                } else if (each.isDone()) {
+                    listener.onRestoreEnd(each.changelog, each.store, each.count);
+                } else {
+                    listener.onRestoreSuspended(each.changelog, each.store, each.count);
+                }
+            }
+        } finally {
+            consumer.assign(replays.keySet());
+        }
+    }
+
+    Map<MetricName, ? extends Metric> metrics() {
+        return consumer.metrics();
     }
 
     @Override

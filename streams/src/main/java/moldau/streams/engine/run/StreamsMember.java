@@ -11,31 +11,37 @@ import moldau.base.fault.Malformed;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
+import moldau.streams.engine.clients.SuppliedAssignor;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.group.ThreadSubscription;
+import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.TaskAssignmentException;
 import moldau.streams.processor.TaskId;
 
 /// One thread's part in the application's group: says what the thread has, and hears what it is to do.
 final class StreamsMember implements Assignor {
     private final Application application;
-    private final GroupLeader leading;
+    private final GroupLeader leader;
     private final Supplier<Map<TaskId, Long>> offsetSums;
-    private ThreadAssignment orders = ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.NONE);
+    private ThreadAssignment assignment = ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.NONE);
     private final Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
     private byte unique;
+    /// What this thread has assigned as the leader, until it hears of that assignment itself.
+    private Plan led;
+    private TopicWatch topics;
+    private volatile boolean isAlone;
     private volatile int error = ThreadAssignment.NONE;
 
     /// @param offsetSums of the thread's tasks, as in [ThreadSubscription]
     StreamsMember(Application application, Supplier<Map<TaskId, Long>> offsetSums) {
         this.application = application;
-        this.leading = new GroupLeader(application);
+        this.leader = new GroupLeader(application);
         this.offsetSums = offsetSums;
     }
 
     @Override
     public String label() {
-        return "stream";
+        return SuppliedAssignor.LABEL;
     }
 
     @Override
@@ -54,6 +60,7 @@ final class StreamsMember implements Assignor {
         application.config().originalsWithPrefix(StreamsConfig.CLIENT_TAG_PREFIX).forEach(
                 (tag, value) -> tags.put(tag, String.valueOf(value)));
         unique++;
+        led = null;
         return new ThreadSubscription(application.directory().processId(),
                 application.endpoint(),
                 offsetSums.get(), unique, error, tags).bytes();
@@ -61,40 +68,61 @@ final class StreamsMember implements Assignor {
 
     @Override
     public Plan assign(List<Member> members, Map<String, Integer> counts) {
-        return leading.share(members, counts);
+        led = leader.assign(members, counts);
+        return led;
     }
 
     @Override
     public void assigned(Share share) {
         try {
-            orders = ThreadAssignment.read(share.userData());
+            assignment = ThreadAssignment.read(share.userData());
         } catch (Malformed strange) {
             throw new TaskAssignmentException("The leader of the group cannot be understood: "
                     + strange.getMessage(), strange);
         }
         List<TopicPartition> partitions = List.copyOf(new TreeSet<>(share.partitions()));
-        if (orders.error() == ThreadAssignment.NONE && partitions.size() != orders.active().size()) {
+        if (assignment.error() == ThreadAssignment.NONE && partitions.size() != assignment.active().size()) {
             throw new TaskAssignmentException("The leader of the group gave " + partitions.size()
-                    + " partitions and " + orders.active().size() + " tasks for them");
+                    + " partitions and " + assignment.active().size() + " tasks for them");
         }
+        boolean leads = led != null && assignment.error() == ThreadAssignment.NONE;
+        topics = leads ? new TopicWatch(application, led.counts()) : null;
+        isAlone = leads && leader.instanceCount() == 1;
+        led = null;
         active.clear();
         for (int index = 0; index < partitions.size(); index++) {
-            active.computeIfAbsent(orders.active().get(index), _ -> new TreeSet<>())
+            active.computeIfAbsent(assignment.active().get(index), _ -> new TreeSet<>())
                     .add(partitions.get(index));
         }
     }
 
     /// Throws why the leader gave nobody anything. Who leads knows it; others look for themselves.
     void throwRefusal() {
-        if (leading.failure() != null) throw leading.failure();
+        if (leader.failure() != null) throw leader.failure();
         Map<String, Integer> known = application.topics().partitions();
         new TaskLayout(application.plan(known.keySet()), known);
+        if (assignment.error() == ThreadAssignment.MISSING_TOPIC) {
+            throw new MissingSourceTopicException("A topic that " + application.id() + " reads was missing when its"
+                    + " tasks were assigned. All are there now: start the instance again.");
+        }
         throw new TaskAssignmentException("The instance that leads the group " + application.id()
                 + " could not share the tasks out; its log says why.");
     }
 
-    ThreadAssignment orders() {
-        return orders;
+    /// Whether the topics have changed since this thread assigned their partitions. It says so once.
+    boolean haveTopicsChanged() {
+        if (topics == null || !topics.hasChanged()) return false;
+        topics = null;
+        return true;
+    }
+
+    /// Whether this thread knows that the group has no other instance. Any thread may ask.
+    boolean isAlone() {
+        return isAlone;
+    }
+
+    ThreadAssignment assignment() {
+        return assignment;
     }
 
     /// The tasks to run, with their inputs.

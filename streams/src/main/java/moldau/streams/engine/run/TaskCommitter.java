@@ -5,16 +5,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Consumer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.common.KafkaException;
+import moldau.client.common.errors.RebalanceInProgressException;
 import moldau.client.common.errors.TimeoutException;
-import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.common.errors.UnknownTopicIdException;
+import moldau.client.common.errors.UnknownTopicOrPartitionException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.errors.TaskMigratedException;
-import moldau.wire.Errors;
 
 /// Makes the work of a thread's tasks permanent. Nothing else does, so that results, stores and
 /// offsets stay in step: first all that the tasks have to say is written, then that they have read.
@@ -22,40 +25,42 @@ import moldau.wire.Errors;
 final class TaskCommitter {
     private static final long CHECKPOINT_RECORDS = 10_000;
 
-    private final Consumer consumer;
+    private final TaskConsumer consumer;
     private final RecordSender sender;
     private final boolean exactlyOnce;
-    private final String group;
     /// Of changelogs written to since the last commit that was taken.
     private final Map<TopicPartition, Long> logged = new HashMap<>();
 
     /// @param exactlyOnce whether results and offsets are committed as one, in a transaction
-    TaskCommitter(Consumer consumer, RecordSender sender, String group, boolean exactlyOnce) {
-        this.group = group;
+    TaskCommitter(TaskConsumer consumer, RecordSender sender, boolean exactlyOnce) {
         this.exactlyOnce = exactlyOnce;
         this.consumer = consumer;
         this.sender = sender;
     }
 
+    /// @param deleted inputs whose topics are gone, for which the group would take no offsets
     /// @return what was committed; null if the group is just sharing out and takes no commits: the
     ///     next call does it
     /// @throws TaskMigratedException if the group has gone on without this thread
-    Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks) {
-        // Until it is settled who has what, a commit would come from a generation that is over.
-        if (!consumer.isSettled()) return null;
+    Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks, Set<TopicPartition> deleted) {
         List<HeldTask> due = new ArrayList<>();
         for (HeldTask each : tasks) if (each.isRunning() && each.task.hasProgressed()) due.add(each);
         if (due.isEmpty()) return Map.of();
+        // Until it is settled who has what, a commit would come from a generation that is over.
+        if (!consumer.isSettled()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) {
             for (TopicPartition input : each.task.inputs()) {
-                each.task.position(input, consumer.position(input));
+                if (!deleted.contains(input)) each.task.position(input, consumer.position(input));
             }
             offsets.putAll(each.task.committable());
         }
+        offsets.keySet().removeAll(deleted);
         if (!write(offsets)) return null;
+        // An input may be the changelog of a store, which then has it up to here.
+        offsets.forEach((input, next) -> logged.put(input, next.offset() - 1));
         for (HeldTask each : due) {
             each.task.logged(logged);
             each.task.committed();
@@ -76,25 +81,22 @@ final class TaskCommitter {
 
     private boolean write(Map<TopicPartition, OffsetAndMetadata> offsets) {
         try {
-            if (exactlyOnce) {
-                sender.commit(offsets, new ConsumerGroupMetadata(
-                        group, consumer.generation(), consumer.memberId(), consumer.instanceId()));
-            } else if (!offsets.isEmpty()) {
-                consumer.commitOffsets(offsets);
-            }
+            if (exactlyOnce) sender.commit(offsets, consumer.membership());
+            else if (!offsets.isEmpty()) consumer.commit(offsets);
             return true;
-        } catch (Refused refused) {
-            return switch (refused.code()) {
-                case Errors.REBALANCE_IN_PROGRESS -> false;
-                case Errors.ILLEGAL_GENERATION, Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_INSTANCE_ID,
-                        Errors.PRODUCER_FENCED, Errors.INVALID_PRODUCER_EPOCH,
-                        Errors.INVALID_PRODUCER_ID_MAPPING, Errors.INVALID_TXN_STATE ->
-                        throw new TaskMigratedException("The group has given the tasks of this thread"
-                                + " to others: " + refused.getMessage(), refused);
-                default -> throw refused;
-            };
-        } catch (Unreachable silent) {
-            throw new TimeoutException("Offsets could not be committed: " + silent.getMessage(), silent);
+        } catch (Refused | Unreachable | KafkaException failure) {
+            if (Refusals.isMigration(failure)) {
+                throw new TaskMigratedException("The group has given the tasks of this thread to others: "
+                        + failure.getMessage(), failure);
+            }
+            boolean isPassing = Refusals.isCausedBy(failure, RebalanceInProgressException.class)
+                    || Refusals.isCausedBy(failure, UnknownTopicOrPartitionException.class)
+                    || Refusals.isCausedBy(failure, UnknownTopicIdException.class);
+            if (!isPassing && !Refusals.isCausedBy(failure, TimeoutException.class)) throw failure;
+            // Nobody knows whether the transaction stands, so nothing may be added to it.
+            if (exactlyOnce) throw new TaskMigratedException("A commit failed: " + failure.getMessage(), failure);
+            if (isPassing) return false;
+            throw new TimeoutException("Offsets could not be committed: " + failure.getMessage(), failure);
         }
     }
 }

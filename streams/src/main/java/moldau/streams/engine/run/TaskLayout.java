@@ -1,6 +1,8 @@
 package moldau.streams.engine.run;
 
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,38 +49,55 @@ final class TaskLayout {
                     + ", and start the application again.");
         }
         countRepartitions();
-        for (SubTopology each : plan.subTopologies()) each.copartitions().forEach(this::makeEqual);
+        for (Set<String> each : joinedTopics()) makeEqual(each);
     }
 
+    /// Sub-topologies may write to each other, so a topic takes its number from what is known of its writers when
+    /// its turn comes. The turns go by the numbers of the readers, as in Kafka Streams, whose topics we may find.
     private void countRepartitions() {
-        Set<RepartitionTopic> open = new HashSet<>();
-        for (RepartitionTopic each : repartitions.values()) {
-            each.partitions().ifPresentOrElse(
-                    count -> counts.put(each.name(), count), () -> open.add(each));
+        Set<String> open = new LinkedHashSet<>();
+        for (SubTopology sub : plan.subTopologies()) {
+            for (RepartitionTopic each : new TreeMap<>(sub.repartitionTopics()).values()) {
+                each.partitions().ifPresentOrElse(
+                        count -> counts.put(each.name(), count), () -> open.add(each.name()));
+            }
         }
         while (!open.isEmpty()) {
             boolean isAny = open.removeIf(each -> {
-                int count = writersCount(each.name());
-                if (count > 0) counts.put(each.name(), count);
+                int count = writersCount(each);
+                if (count > 0) counts.put(each, count);
                 return count > 0;
             });
             if (!isAny) {
                 throw new TopologyException("The number of partitions of " + open.iterator().next()
-                        .name() + " cannot be told: it depends on itself. Give it one with"
-                        + " Repartitioned.withNumberOfPartitions.");
+                        + " cannot be told: its writers read no topic whose number is known. Create a topic that"
+                        + " they read, or give it a number with Repartitioned.withNumberOfPartitions.");
             }
         }
     }
 
-    /// The largest number of partitions that writers of a topic read; 0 if that is not known yet.
+    /// The largest number of partitions that writers of a topic are known to read; 0 if none is known yet.
     private int writersCount(String topic) {
         int most = 0;
         for (SubTopology each : plan.subTopologies()) {
             if (!each.sinkTopics().contains(topic)) continue;
-            if (!counts.keySet().containsAll(each.sourceTopics())) return 0;
-            most = Math.max(most, tasks(each));
+            for (String read : each.sourceTopics()) most = Math.max(most, counts.getOrDefault(read, 0));
         }
         return most;
+    }
+
+    /// Topics that are joined with each other, directly or by way of a third.
+    private List<Set<String>> joinedTopics() {
+        List<Set<String>> groups = new ArrayList<>();
+        for (SubTopology sub : plan.subTopologies()) {
+            for (Set<String> joined : sub.copartitions()) {
+                Set<String> group = new TreeSet<>(joined);
+                for (Set<String> other : groups) if (!Collections.disjoint(other, joined)) group.addAll(other);
+                groups.removeIf(group::containsAll);
+                groups.add(group);
+            }
+        }
+        return groups;
     }
 
     private void makeEqual(Set<String> topics) {

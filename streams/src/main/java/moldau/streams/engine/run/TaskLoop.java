@@ -2,26 +2,31 @@ package moldau.streams.engine.run;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
-import moldau.client.Consumer;
-import moldau.client.Producer;
 import moldau.client.RebalanceListener;
-import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.clients.PolledRecords;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.task.Cleanup;
+import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
-import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
@@ -32,19 +37,14 @@ import org.slf4j.LoggerFactory;
 /// commits; takes and gives up tasks as the group says.
 final class TaskLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLoop.class);
-    /// Records a task processes before the next one has its turn.
-    private static final int TURN_RECORDS = 1_000;
     /// How long changelogs are read at a time while tasks run, too.
     private static final Duration BESIDE = Duration.ofMillis(20);
-    /// After it said that its copies are ready and still did not get their tasks, an instance says so again: the
-    /// leader may have found them behind just then. The first time after so long, then after twice that.
-    private static final long SAY_AGAIN_MS = 1_000;
     /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
     private static final long TELL_FILLING_MS = 3_000;
     private static final long IDLE_SEND_MS = 5;
     /// That came at once, so that more are likely to wait.
     private static final int MANY_RECORDS = 500;
-    /// How long a thread that fails may take to tell the other instances.
+    /// How long a thread that ends may take for its last commit, or to tell the other instances.
     private static final long FAREWELL_MS = 10_000;
 
     private final Application application;
@@ -53,31 +53,35 @@ final class TaskLoop implements Runnable {
     private final int number;
     private final Settings settings;
     private final Clock clock;
-    private final StreamsMember partaking;
+    private final LongSupplier programClock;
+    private final StreamsMember member;
+    private final Cache cache = new Cache(0);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private final long commitMs;
+    private final boolean sendsWhenIdle;
     private final ThreadMeters meters;
-    private volatile Consumer consumer;
-    private RecordSender sender;
-    private volatile StoreRestorer restoring;
+    private volatile TaskConsumer consumer;
+    private volatile RecordSender sender;
+    private volatile StoreRestorer restorer;
     private volatile Tasks tasks;
-    private TaskCommitter committing;
-    private RepartitionPurger purging;
+    private TaskCommitter committer;
+    private RepartitionPurger purger;
     private volatile boolean isEnding;
     private volatile boolean leavesGroup;
     private volatile boolean isPaused;
-    private final Map<TopicPartition, OffsetAndMetadata> committed = new ConcurrentHashMap<>();
+    private boolean isClosed;
     private boolean isAssigned;
+    /// Whether the open transaction is to be given up before anything else is sent.
+    private boolean mustAbort = true;
+    /// What went wrong in a call from the consumer, to be thrown when it has returned.
+    private Cleanup callbacks = new Cleanup();
     private long commitAtMs;
     private long standbyAtMs;
-    private long rejoinAtMs = ThreadAssignment.NEVER;
     private long tellFillingAtMs;
-    private final boolean sendsWhenIdle;
     private long sentAtMs;
     private int cameCount;
-    private boolean hasSaidReady;
-    private long sayAgainMs = ThreadAssignment.NEVER;
-    private long sayAgainAfterMs = SAY_AGAIN_MS;
     private long failingSinceMs = -1;
+    private final FollowUp followUp = new FollowUp();
 
     TaskLoop(Application application, ThreadWatch watch, String name, int number) {
         this.application = application;
@@ -86,10 +90,11 @@ final class TaskLoop implements Runnable {
         this.number = number;
         this.settings = application.config().settings();
         this.clock = application.world().clock();
+        this.programClock = application.hooks().wallMs();
         this.commitMs = application.config().commitIntervalMs();
         this.meters = new ThreadMeters(name, clock.wallMs());
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
-        this.partaking = new StreamsMember(application, () -> tasks.offsetSums());
+        this.member = new StreamsMember(application, () -> tasks.offsetSums());
     }
 
     String name() {
@@ -108,93 +113,106 @@ final class TaskLoop implements Runnable {
             open();
             while (!isEnding) turn();
         } catch (Throwable thrown) {
-            response = watch.failed(this, thrown);
+            response = watch.failed(this, Refusals.forProgram(thrown));
             // Nobody needs to wait for it to come back.
             leavesGroup = true;
         }
-        watch.changed(this, ThreadState.PENDING_SHUTDOWN);
-        if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) endApplication();
-        close(response == null);
-        if (response != null && response != StreamThreadExceptionResponse.REPLACE_THREAD) watch.shutDown();
-        watch.ended(this, response == StreamThreadExceptionResponse.REPLACE_THREAD);
+        boolean isReplaced = response == StreamThreadExceptionResponse.REPLACE_THREAD;
+        try {
+            isEnding = true;
+            watch.changed(this, ThreadState.PENDING_SHUTDOWN);
+            if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) endApplication();
+            if (response != null && !isReplaced) watch.shutDown();
+            close(response == null);
+        } finally {
+            watch.ended(this, isReplaced);
+            ended.countDown();
+        }
     }
 
     private void open() {
-        InnerClientSettings clients = application.clients();
-        consumer = Consumer.open(application.world(), clients.consumer(number));
-        sender = new RecordSender(Producer.open(application.world(),
-                clients.producer(number, application.directory().processId())),
-                application.config().productionExceptionHandler(), application.config().exactlyOnce());
-        sender.giveUp();
-        restoring = new StoreRestorer(application,
-                Consumer.open(application.world(), clients.restoreConsumer(number)),
-                watch.restoreListener(), name);
-        Cache cache = new Cache(application.cacheBytesPerThread());
-        tasks = new Tasks(application, consumer, sender, restoring,
-                new Surroundings(application.config(), null, cache,
-                        application.directory().path().toFile(), application.globals().stores()));
-        committing = new TaskCommitter(
-                consumer, sender, application.id(), application.config().exactlyOnce());
-        purging = new RepartitionPurger(application);
-        consumer.subscribe(this::topics, new Moves(), partaking);
-    }
-
-    /// What the application reads now: patterns may match new topics.
-    private Set<String> topics() {
-        Set<String> topics = new TreeSet<>();
-        for (SubTopology each : application.planNow().subTopologies()) {
-            topics.addAll(each.sourceTopics());
-            purging.of(each.repartitionTopics().keySet());
-        }
-        return topics;
+        InnerClients clients = application.clients();
+        StreamsConfig config = application.config();
+        consumer = clients.consumer(name, number);
+        sender = new RecordSender(clients.producer(name, number, application.directory().processId()),
+                config.productionExceptionHandler(), config.exactlyOnce());
+        restorer = new StoreRestorer(application, clients.restoreConsumer(name), name);
+        tasks = new Tasks(application, consumer, sender, restorer, new Surroundings(
+                config, null, cache, application.directory().path().toFile(), application.globals().stores()));
+        committer = new TaskCommitter(consumer, sender, config.exactlyOnce());
+        purger = new RepartitionPurger(application);
+        consumer.subscribe(application.inputs(), new Rebalances(), member);
     }
 
     /// What the group takes from this thread and gives to it.
-    private final class Moves implements RebalanceListener {
+    private final class Rebalances implements RebalanceListener {
         @Override
         public void revoked(Collection<TopicPartition> partitions) {
+            if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_REVOKED);
-            commit();
-            tasks.closeReaders(partitions, partaking.orders().standby().keySet());
+            callbacks.run(() -> letGo(partitions));
         }
 
         @Override
         public void assigned(Collection<TopicPartition> partitions) {
+            if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_ASSIGNED);
-            ThreadAssignment orders = partaking.orders();
-            obey(orders);
-            tasks.settle(partaking.active(), orders.standby());
-            isAssigned = true;
-            watch.isMember(TaskLoop.this, consumer.memberId());
+            // They wait for their tasks, which say where to begin. Until then the consumer is not to choose.
+            consumer.pause(partitions);
+            for (TopicPartition each : partitions) consumer.seek(each, 0);
+            if (!callbacks.hasFailed()) callbacks.run(() -> letGo(List.of()));
+            callbacks.run(TaskLoop.this::obey);
         }
 
         @Override
         public void lost(Collection<TopicPartition> partitions) {
+            if (isClosed) return;
             LOG.warn("{} was taken for dead by its group, and begins anew with its tasks", name);
-            tasks.closeAll(false);
-            sender.giveUp();
+            callbacks.run(TaskLoop.this::dropTasks);
         }
     }
 
-    private void obey(ThreadAssignment orders) {
-        switch (orders.error()) {
+    /// Commits, and gives up the tasks that the last assignment does not have.
+    private void letGo(Collection<TopicPartition> revoked) {
+        if (tasks.isUpsetBy(member.active())) {
+            boolean isCommitted = commit(deleted(revoked));
+            if (!isCommitted) throw new TaskMigratedException("The group took no commit for tasks that are to go");
+        }
+        tasks.assign(member.active(), member.assignment().standby());
+        for (TopicPartition each : consumer.assignment()) {
+            if (tasks.reader(each) == null) consumer.pause(List.of(each));
+        }
+    }
+
+    /// Those of the partitions whose topics do not exist any more.
+    private Set<TopicPartition> deleted(Collection<TopicPartition> partitions) {
+        if (partitions.isEmpty()) return Set.of();
+        Set<String> existing = application.topics().partitions().keySet();
+        return partitions.stream().filter(each -> !existing.contains(each.topic())).collect(Collectors.toSet());
+    }
+
+    private void obey() {
+        ThreadAssignment assignment = member.assignment();
+        switch (assignment.error()) {
             case ThreadAssignment.NONE -> { }
             case ThreadAssignment.SHUT_DOWN -> {
                 LOG.error("An instance of the application has failed and asks all to end");
                 watch.shutDown();
             }
-            default -> partaking.throwRefusal();
+            default -> member.throwRefusal();
         }
-        rejoinAtMs = orders.nextRebalanceMs();
-        if (rejoinAtMs == ThreadAssignment.NEVER) {
-            sayAgainMs = ThreadAssignment.NEVER;
-            sayAgainAfterMs = SAY_AGAIN_MS;
-        } else if (hasSaidReady) {
-            sayAgainMs = clock.wallMs() + sayAgainAfterMs;
-            sayAgainAfterMs *= 2;
-        }
-        hasSaidReady = false;
-        application.hosts().learn(orders);
+        followUp.assigned(assignment.nextRebalanceMs(), clock.wallMs());
+        application.hosts().learn(assignment);
+        watch.isMember(this, consumer.membership().memberId());
+        isAssigned = true;
+        application.learnCounts();
+    }
+
+    /// Closes all tasks without a commit. Whoever gets them does again what they did since the last one.
+    private void dropTasks() {
+        isAssigned = false;
+        mustAbort = true;
+        tasks.closeAll(false);
     }
 
     private void turn() {
@@ -203,49 +221,69 @@ final class TaskLoop implements Runnable {
             failingSinceMs = -1;
         } catch (TaskMigratedException gone) {
             LOG.warn("{} begins anew with its tasks: {}", name, gone.getMessage());
-            tasks.closeAll(false);
-            sender.giveUp();
-            consumer.rejoin();
+            beginAnew();
         } catch (TaskCorruptedException corrupted) {
             LOG.warn("{} makes the state of {} anew", name, corrupted.corruptedTasks());
-            // One transaction has what all tasks did.
-            if (application.config().exactlyOnce()) tasks.closeAll(false);
-            sender.giveUp();
-            tasks.wipe(corrupted.corruptedTasks());
-        } catch (TimeoutException silent) {
+            mustAbort = true;
+            tasks.revive(corrupted.corruptedTasks());
+        } catch (TimeoutException | Unreachable silent) {
             long nowMs = clock.nowMs();
-            if (failingSinceMs < 0) failingSinceMs = nowMs;
-            if (nowMs - failingSinceMs > settings.get(StreamsSettings.TASK_TIMEOUT_MS)) throw silent;
+            // Without tasks it waits for the cluster however long that takes.
+            if (failingSinceMs < 0 || tasks.all().isEmpty()) failingSinceMs = nowMs;
+            boolean isOver = nowMs - failingSinceMs > settings.get(StreamsSettings.TASK_TIMEOUT_MS);
+            if (isOver || Thread.currentThread().isInterrupted()) throw silent;
             LOG.warn("{} tries again: {}", name, silent.getMessage());
+            // It may have kept tasks that the group has taken away.
+            if (tasks.isUpsetBy(member.active())) beginAnew();
         }
     }
 
+    private void beginAnew() {
+        dropTasks();
+        consumer.rejoin();
+    }
+
     private void work() {
-        long nowMs = clock.wallMs();
-        boolean isUrgent = restoring.isUrgent();
-        receive(isUrgent ? Duration.ZERO : patience(nowMs));
-        if (tasks.isWaiting()) tasks.settle(partaking.active(), partaking.orders().standby());
-        restore(isUrgent);
+        abortIfDue();
+        boolean isRestoring = !isPaused && tasks.isRestoring();
+        receive(isRestoring ? Duration.ZERO : patience());
+        if (isEnding) return;
+        abortIfDue();
+        if (tasks.isWaiting()) tasks.open();
+        restore(!isPaused && tasks.isRestoring());
+        if (isAssigned && !tasks.isWaiting() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
         if (!isPaused) process();
+        regulate();
         commitInTime();
-        // Tasks wait to come here until their state has. No need to wait until the group looks.
-        boolean isReady = rejoinAtMs != ThreadAssignment.NEVER
-                && (watch.haveCopiesCaughtUp() || clock.wallMs() >= sayAgainMs);
-        if (isReady || clock.wallMs() >= rejoinAtMs) {
-            hasSaidReady = isReady;
-            rejoinAtMs = ThreadAssignment.NEVER;
-            consumer.rejoin();
-        }
+        purger.purge();
+        if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
         sender.check();
+    }
+
+    private void abortIfDue() {
+        if (mustAbort) sender.giveUp();
+        mustAbort = false;
     }
 
     private void receive(Duration timeout) {
         meters.polls.increment();
-        List<Received> came = consumer.poll(sendInTime(timeout));
-        cameCount = came.size();
-        for (PolledRecords each : PolledRecords.of(came)) {
-            tasks.reader(each.partition()).task.add(each.partition(), each.records());
+        List<PolledRecords> came = consumer.poll(sendInTime(timeout));
+        cameCount = 0;
+        for (PolledRecords each : came) {
+            HeldTask reader = tasks.reader(each.partition());
+            // The task was dropped. It reads these records again when it is back.
+            if (reader == null) {
+                consumer.pause(List.of(each.partition()));
+                continue;
+            }
+            cameCount += each.records().size();
+            reader.progress.received(each.partition(), each.records().getLast().offset());
+            reader.task.add(each.partition(), each.records());
         }
+        if (!callbacks.hasFailed()) return;
+        Cleanup failed = callbacks;
+        callbacks = new Cleanup();
+        failed.rethrow();
     }
 
     /// A thread that keeps up with its input has few results at a time, so they need not wait for others to go with
@@ -266,176 +304,207 @@ final class TaskLoop implements Runnable {
     }
 
     /// How long to wait for records: until something else is due.
-    private Duration patience(long nowMs) {
-        long untilMs = Math.min(nowMs + settings.get(StreamsSettings.POLL_MS), commitAtMs);
+    private Duration patience() {
+        long waitMs = settings.get(StreamsSettings.POLL_MS);
+        if (isPaused) return Duration.ofMillis(waitMs);
+        long programMs = programClock.getAsLong();
         for (HeldTask each : tasks.all()) {
-            if (each.isRunning()) untilMs = Math.min(untilMs, each.task.nextPunctuationMs());
+            if (!each.isRunning()) continue;
+            if (each.isBusy) return Duration.ZERO;
+            waitMs = Math.min(waitMs, each.task.nextPunctuationMs() - programMs);
+            if (each.task.hasProgressed()) waitMs = Math.min(waitMs, Math.max(1, commitAtMs - clock.nowMs()));
         }
-        return Duration.ofMillis(Math.max(0, untilMs - nowMs));
+        return Duration.ofMillis(Math.max(0, waitMs));
     }
 
     private void restore(boolean isUrgent) {
         long nowMs = clock.nowMs();
-        if (!isUrgent && nowMs < standbyAtMs) return;
-        standbyAtMs = nowMs + settings.get(StreamsSettings.POLL_MS);
-        tasks.restore(isUrgent ? BESIDE : Duration.ZERO);
+        if (!isPaused && (isUrgent || nowMs >= standbyAtMs)) {
+            standbyAtMs = nowMs + settings.get(StreamsSettings.POLL_MS);
+            tasks.startComplete(false);
+            restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
+            if (restorer.hasCaughtUp(settings.get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG))) watch.copiesCaughtUp();
+        }
+        tasks.startComplete(isPaused);
         if (!isUrgent) {
             tellFillingAtMs = nowMs + TELL_FILLING_MS;
         } else if (nowMs >= tellFillingAtMs) {
             tellFillingAtMs = nowMs + TELL_FILLING_MS;
             tasks.tellFilling();
         }
-        if (restoring.hasCaughtUp(settings.get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG))) {
-            watch.copiesCaughtUp();
-        }
-        if (isAssigned && tasks.areRunning()) watch.changed(this, ThreadState.RUNNING);
     }
 
+    /// Gives the tasks turns, until none has anything left to do or it is time to poll.
     private void process() {
-        Set<HeldTask> idle = new HashSet<>();
-        int running = 0;
-        for (HeldTask each : tasks.all()) if (each.isRunning()) running++;
         long untilMs = clock.nowMs() + settings.get(StreamsSettings.POLL_MS);
-        while (idle.size() < running && clock.nowMs() < untilMs) {
+        boolean isFirst = true;
+        boolean isAnyBusy;
+        do {
+            isAnyBusy = false;
             for (HeldTask each : tasks.all()) {
-                if (!each.isRunning() || idle.contains(each)) continue;
-                long nowMs = clock.wallMs();
-                tellLags(each);
-                int count = 0;
-                while (count < TURN_RECORDS && each.task.process(nowMs)) count++;
-                meters.records.add(count);
-                each.task.punctuate(nowMs);
-                if (count < TURN_RECORDS) idle.add(each);
+                if (each.isRunning() && (isFirst || each.isBusy)) isAnyBusy |= process(each);
             }
-        }
-        regulate();
+            isFirst = false;
+        } while (isAnyBusy && clock.nowMs() < untilMs);
     }
 
-    /// A task with several inputs waits for those that have more to come.
-    private void tellLags(HeldTask task) {
-        if (task.task.inputs().size() < 2) return;
-        for (TopicPartition each : task.task.inputs()) {
-            task.task.caughtUp(each, consumer.lag(each) == 0);
+    /// @return whether the task has more to do
+    private boolean process(HeldTask held) {
+        StreamTask task = held.task;
+        // A task with several inputs waits for those that have more to come.
+        if (task.inputs().size() > 1) {
+            for (TopicPartition each : task.inputs()) task.caughtUp(each, consumer.lag(each) == 0);
         }
+        long nowMs = programClock.getAsLong();
+        long fromNanos = clock.nowNanos();
+        int count = 0;
+        while (count < held.turnRecords && task.process(nowMs)) count++;
+        held.tookTurn(count, clock.nowNanos() - fromNanos);
+        held.progress.idle(count == 0, nowMs);
+        meters.records.add(count);
+        task.punctuate(nowMs);
+        return held.isBusy;
     }
 
     /// Has the consumer wait with partitions of which many records are here already.
     private void regulate() {
         int most = settings.get(StreamsSettings.BUFFERED_RECORDS_PER_PARTITION);
         for (HeldTask each : tasks.all()) {
-            if (!each.isRunning() || each.task.inputs().size() < 2) continue;
+            if (!each.isRunning()) continue;
             for (TopicPartition input : each.task.inputs()) {
-                if (each.task.buffered(input) > most) consumer.pause(Set.of(input));
-                else consumer.resume(Set.of(input));
+                if (each.task.buffered(input) > most) {
+                    if (each.full.add(input)) consumer.pause(List.of(input));
+                } else if (each.full.remove(input)) {
+                    consumer.resume(List.of(input));
+                }
             }
         }
     }
 
     private void commitInTime() {
-        boolean isWanted = clock.wallMs() >= commitAtMs;
+        boolean isWanted = clock.nowMs() >= commitAtMs;
         for (HeldTask each : tasks.all()) isWanted |= each.isRunning() && each.task.commitWanted();
-        if (isWanted) commit();
+        if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
     }
 
     /// @return false if the group takes no commits just now
-    private boolean commit() {
-        commitAtMs = clock.wallMs() + commitMs;
+    private boolean commit(Set<TopicPartition> deleted) {
         long fromNanos = clock.nowNanos();
-        Map<TopicPartition, OffsetAndMetadata> done = committing.commit(tasks.all());
+        Map<TopicPartition, OffsetAndMetadata> done = committer.commit(tasks.all(), deleted);
         if (done == null) return false;
-        if (!done.isEmpty()) {
-            meters.commits.increment();
-            meters.commitNanos.add(clock.nowNanos() - fromNanos);
-            committed.putAll(done);
-        }
-        purging.committed(done);
+        if (done.isEmpty()) return true;
+        meters.commits.increment();
+        meters.commitNanos.add(clock.nowNanos() - fromNanos);
+        done.forEach((input, next) -> tasks.reader(input).progress.committed(input, next.offset()));
+        purger.committed(done);
         return true;
     }
 
-    /// Commits as soon as the group has shared out, if it is about to.
+    /// Commits as soon as the group is through with a rebalance, if there is one.
     private void commitAtTheEnd() {
         long untilMs = clock.nowMs() + FAREWELL_MS;
-        while (!commit()) {
-            if (clock.nowMs() > untilMs) throw new TimeoutException("the group is still sharing out");
+        while (!commit(Set.of())) {
+            if (clock.nowMs() > untilMs) throw new TimeoutException("The group is still rebalancing");
             receive(Duration.ofMillis(10));
         }
     }
 
-    /// Ends the loop, soon. Callable from any thread.
+    /// Ends the loop, soon. Callable from any thread, as are the methods up to [#pause].
     ///
     /// @param leavesGroup whether others are to have the tasks at once, rather than when this instance
     ///     does not come back within `session.timeout.ms`
     void end(boolean leavesGroup) {
-        this.leavesGroup = leavesGroup;
+        if (leavesGroup) this.leavesGroup = true;
         isEnding = true;
         if (consumer != null) consumer.wakeup();
     }
 
+    boolean isEnding() {
+        return isEnding;
+    }
+
+    /// @return false if it has not ended within this time
+    boolean awaitEnd(long timeoutMs) throws InterruptedException {
+        return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+    }
+
+    /// Whether it knows that the group has no other instance.
+    boolean isAlone() {
+        return member.isAlone();
+    }
+
     /// How far changelogs have been read that are being read now.
     Map<TopicPartition, Long> applied() {
-        StoreRestorer its = restoring;
-        return its == null ? Map.of() : its.applied();
+        return restorer == null ? Map.of() : restorer.applied();
     }
 
     ThreadMeters meters() {
         return meters;
     }
 
-    /// Of its partitions, also of those that have gone elsewhere since.
-    Map<TopicPartition, OffsetAndMetadata> committed() {
-        return committed;
+    Cache cache() {
+        return cache;
     }
 
-    /// The tasks that the thread has, for other threads.
+    /// The tasks that the thread has.
     List<OpenTask> shown() {
-        Tasks its = tasks;
-        return its == null ? List.of() : its.shown();
+        return tasks == null ? List.of() : tasks.shown();
     }
 
     void pause(boolean isPaused) {
         this.isPaused = isPaused;
     }
 
-    /// Asks all instances of the application to end, by the group: it hears of it when it shares out
-    /// anew.
+    /// Asks all instances of the application to end, by the group: it hears of it with the next rebalance.
     private void endApplication() {
-        try {
-            tasks.closeAll(false);
-            partaking.askForTheEnd();
+        if (tasks == null) return;
+        quietly("close its tasks", this::dropTasks);
+        isClosed = true;
+        quietly("ask the other instances to end", () -> {
+            member.askForTheEnd();
+            consumer.pause(consumer.assignment());
             consumer.rejoin();
             long untilMs = clock.nowMs() + FAREWELL_MS;
-            while (partaking.orders().error() != ThreadAssignment.SHUT_DOWN && clock.nowMs() < untilMs) {
+            while (member.assignment().error() != ThreadAssignment.SHUT_DOWN && clock.nowMs() < untilMs) {
                 consumer.poll(Duration.ofMillis(settings.get(StreamsSettings.POLL_MS)));
             }
-        } catch (RuntimeException failure) {
-            LOG.error("{} could not ask the other instances to end", name, failure);
-        }
+        });
     }
 
-    private void close(boolean clean) {
-        boolean isCommitted = clean;
-        if (tasks != null) {
-            try {
-                if (clean) commitAtTheEnd();
-            } catch (RuntimeException failure) {
-                isCommitted = false;
-                LOG.warn("{} ends without a last commit: what it did since the one before is done again",
-                        name, failure);
-            }
-            try {
-                tasks.closeAll(isCommitted);
-            } catch (RuntimeException failure) {
-                LOG.error("{} could not close a task", name, failure);
-            }
+    private void close(boolean isClean) {
+        boolean isCommitted = isClean && committer != null
+                && quietly("commit at its end; what it did since the last commit is done again", this::commitAtTheEnd);
+        isClosed = true;
+        if (tasks != null) quietly("close a task", () -> tasks.closeAll(isCommitted));
+        if (restorer != null) quietly("close its reader of changelogs", restorer::close);
+        if (sender != null) quietly("close its producer", sender::close);
+        if (consumer != null) quietly("close its consumer", this::closeConsumer);
+    }
+
+    private void closeConsumer() {
+        if (!leavesGroup) {
+            consumer.closeInGroup();
+            return;
         }
+        ConsumerGroupMetadata membership = consumer.membership();
+        consumer.close();
+        // A static member does not leave by itself.
+        if (membership.groupInstanceId().isPresent() && !membership.memberId().isEmpty()) {
+            application.admin().groups().remove(application.id(), List.of(membership.memberId()));
+        }
+        watch.isMember(this, null);
+    }
+
+    /// Takes a step of ending, which nothing that is thrown may keep the next one from.
+    ///
+    /// @return whether it worked
+    private boolean quietly(String what, Runnable step) {
         try {
-            if (restoring != null) restoring.close();
-            if (sender != null) sender.close();
-            if (consumer == null) return;
-            if (leavesGroup || !application.directory().isKept()) consumer.close();
-            else consumer.closeInGroup();
-        } catch (RuntimeException failure) {
-            LOG.error("{} could not close its clients", name, failure);
+            step.run();
+            return true;
+        } catch (Throwable failure) {
+            LOG.error("{} could not {}", name, what, failure);
+            return false;
         }
     }
 }

@@ -1,6 +1,5 @@
 package moldau.streams.engine.run;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,44 +8,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Consumer;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.streams.AutoOffsetReset;
+import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadSubscription;
 import moldau.streams.engine.run.HeldTask.Stage;
+import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.topology.SubTopology;
-import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.TaskCorruptedException;
+import moldau.streams.processor.StandbyUpdateListener.SuspendReason;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The tasks of one thread, from the moment the group gives them to it until it takes them away.
+///
+/// What the group has said is followed in two steps. [#assign] lets go, at once and without asking the cluster.
+/// [#open] takes up; it may have to wait for another thread or the cluster, and is repeated until it is through.
 final class Tasks {
     private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
 
     private final Application application;
-    private final Consumer consumer;
+    private final TaskConsumer consumer;
     private final RecordSender sender;
-    private final StoreRestorer restoring;
+    private final StoreRestorer restorer;
+    private final InputStart inputStart;
     private final Surroundings around;
     private final Map<TaskId, HeldTask> held = new TreeMap<>();
     private final Map<TopicPartition, HeldTask> readers = new HashMap<>();
-    /// Whether tasks could not be opened yet, as another thread still has their state.
+    /// What the thread is to have, with the inputs.
+    private Map<TaskId, Set<TopicPartition>> active = Map.of();
+    private Map<TaskId, Set<TopicPartition>> standby = Map.of();
+    /// Whether [#open] has something to do.
     private boolean isWaiting;
     private volatile List<OpenTask> shown = List.of();
 
     /// @param around what the tasks of the thread have in common; each gets an output of its own
-    Tasks(Application application, Consumer consumer, RecordSender sender, StoreRestorer restoring,
+    Tasks(Application application, TaskConsumer consumer, RecordSender sender, StoreRestorer restorer,
             Surroundings around) {
         this.application = application;
         this.consumer = consumer;
         this.sender = sender;
-        this.restoring = restoring;
+        this.restorer = restorer;
+        this.inputStart = new InputStart(application, consumer);
         this.around = around;
     }
 
@@ -54,7 +62,7 @@ final class Tasks {
         return held.values();
     }
 
-    /// The task that reads a partition, if it runs.
+    /// The task that reads a partition; null if none runs.
     HeldTask reader(TopicPartition partition) {
         return readers.get(partition);
     }
@@ -63,137 +71,108 @@ final class Tasks {
         return isWaiting;
     }
 
-    /// Whether all tasks that are to run do.
-    boolean areRunning() {
-        if (isWaiting) return false;
-        for (HeldTask each : held.values()) if (each.stage == Stage.RESTORING) return false;
-        return true;
+    /// Whether a task that is to run waits for its stores.
+    boolean isRestoring() {
+        for (HeldTask each : held.values()) if (each.stage == Stage.RESTORING) return true;
+        return false;
     }
 
     /// What is here, for the group's leader.
     Map<TaskId, Long> offsetSums() {
         Map<TaskId, Long> sums = application.idleState().offsetSums();
         for (HeldTask each : held.values()) {
-            boolean isStateful = !each.task.changelogs().isEmpty();
             if (each.isRunning()) sums.put(each.id, ThreadSubscription.RUNNING);
-            else if (isStateful) sums.put(each.id, restoring.offsetSum(each));
+            else if (!each.task.changelogs().isEmpty()) sums.put(each.id, offsetSum(each));
         }
         return sums;
     }
 
-    /// Lets go of all tasks that are neither to run here nor to stand by, then opens the new ones.
-    ///
-    /// @param active tasks to run, with their inputs
-    void settle(Map<TaskId, Set<TopicPartition>> active, Map<TaskId, Set<TopicPartition>> standby) {
-        List<HeldTask> opened = new ArrayList<>();
+    private static long offsetSum(HeldTask task) {
+        long sum = 0;
+        for (StreamTask.ChangelogState each : task.task.changelogs()) sum += each.lastOffset() + 1;
+        return sum;
+    }
+
+    /// Whether a running task is to go, to rest or to read other partitions, so that its work has to be committed.
+    boolean isUpsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
+        for (HeldTask each : held.values()) {
+            if (each.isRunning() && !each.task.inputs().equals(newActive.get(each.id))) return true;
+        }
+        return false;
+    }
+
+    /// Lets go of all that the thread is not to have any more. What running tasks did has been committed, if they
+    /// are concerned.
+    void assign(Map<TaskId, Set<TopicPartition>> newActive, Map<TaskId, Set<TopicPartition>> newStandby) {
+        active = new TreeMap<>(newActive);
+        standby = new TreeMap<>(newStandby);
+        standby.keySet().removeAll(active.keySet());
+        isWaiting = true;
         for (HeldTask each : List.copyOf(held.values())) {
-            if (active.containsKey(each.id)) continue;
-            if (!standby.containsKey(each.id)) close(each, true);
-            else if (each.stage != Stage.STANDBY) rest(each, opened);
-        }
-        List<HeldTask> promoted = new ArrayList<>();
-        TopologyPlan plan = application.planNow();
-        isWaiting = false;
-        active.forEach((task, inputs) -> {
-            HeldTask before = held.get(task);
-            if (before == null) open(plan, task, inputs, Stage.RESTORING, opened);
-            else if (before.stage == Stage.STANDBY) promoted.add(before);
-            else widen(plan, before, inputs);
-        });
-        standby.forEach((task, inputs) -> {
-            if (!held.containsKey(task)) open(plan, task, inputs, Stage.STANDBY, opened);
-        });
-        if (opened.isEmpty() && promoted.isEmpty()) return;
-        Map<TopicPartition, Groups.Committed> committed = application.committed();
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        committed.forEach((partition, at) -> offsets.put(partition, at.offset()));
-        for (HeldTask each : promoted) {
-            each.stage = Stage.RESTORING;
-            restoring.promote(each, offsets);
-        }
-        promoted.addAll(opened);
-        for (HeldTask each : promoted) if (each.stage == Stage.RESTORING) prepare(plan, each, committed);
-        for (TaskId each : restoring.begin(opened, offsets)) {
-            LOG.warn("The state of task {} is not that of its changelog any more: it is made anew", each);
-            wipe(held.get(each));
-            isWaiting = true;
-        }
-        for (HeldTask each : List.copyOf(held.values())) {
-            if (each.stage == Stage.RESTORING && each.task.changelogs().isEmpty()) start(each);
+            boolean isActive = active.containsKey(each.id);
+            // Inputs change when a topic comes or goes that a pattern matches. The task is opened anew then.
+            if (!each.task.inputs().equals((isActive ? active : standby).get(each.id))) close(each, true);
+            else if (isActive == (each.stage == Stage.STANDBY)) changeRole(each);
         }
         show();
     }
 
-    /// A topic was made that a source's pattern matches: the task reads its partition, too.
-    private void widen(TopologyPlan plan, HeldTask task, Set<TopicPartition> inputs) {
-        if (task.task.inputs().containsAll(inputs)) return;
-        if (!task.isRunning()) {
-            close(task, true);
-            isWaiting = true;
-            return;
-        }
-        for (TopicPartition each : inputs) {
-            if (task.task.inputs().contains(each)) continue;
-            TopologyNode.Source source = plan.subTopology(task.id.subtopology()).sources().get(each.topic());
-            task.task.addInput(each, source);
-            readers.put(each, task);
-            if (source.reading().reset() != null) begin(each, source.reading().reset());
-        }
-    }
-
-    /// A task that ran here only has its stores kept up from now on.
-    private void rest(HeldTask task, List<HeldTask> opened) {
-        restoring.leave(task);
+    /// The stores stay open when a standby task is to run, or an active one to stand by.
+    private void changeRole(HeldTask task) {
+        restorer.leave(task, SuspendReason.PROMOTED);
         if (task.isRunning()) task.task.rest();
-        task.stage = Stage.STANDBY;
+        task.stage = task.stage == Stage.STANDBY ? Stage.RESTORING : Stage.STANDBY;
+        task.isPrepared = false;
         readers.values().removeIf(each -> each == task);
-        opened.add(task);
     }
 
-    private void open(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs, Stage stage, List<HeldTask> opened) {
-        if (!application.directory().lock(id, this)) {
-            isWaiting = true;
-            return;
-        }
+    /// Opens the tasks that are missing, and has their changelogs read.
+    void open() {
+        TopologyPlan plan = application.planFor(active, standby);
+        active.forEach((task, inputs) -> open(plan, task, inputs, Stage.RESTORING));
+        standby.forEach((task, inputs) -> open(plan, task, inputs, Stage.STANDBY));
+        List<HeldTask> fresh = held.values().stream().filter(each -> !each.isPrepared).toList();
+        if (!fresh.isEmpty()) prepare(plan, fresh);
+        isWaiting = held.size() < active.size() + standby.size();
+        show();
+    }
+
+    private void open(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs, Stage stage) {
+        if (held.containsKey(id) || !application.directory().lock(id, this)) return;
         SubTopology sub = plan.subTopology(id.subtopology());
         Set<String> changelogs = new HashSet<>();
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
-        StreamTask task = new StreamTask(id, sub, inputs, new Surroundings(around.config(),
-                sender.of(id, changelogs), around.cache(), around.directory(), around.globalStores()));
-        task.open();
-        HeldTask opening = new HeldTask(id, task, stage);
-        held.put(id, opening);
-        application.idleState().taken(id);
-        opened.add(opening);
-    }
-
-    /// Has the consumer begin where the group has got to, once the stores are complete.
-    private void prepare(TopologyPlan plan, HeldTask task, Map<TopicPartition, Groups.Committed> committed) {
-        Map<TopicPartition, OffsetAndMetadata> its = new HashMap<>();
-        SubTopology sub = plan.subTopology(task.id.subtopology());
-        for (TopicPartition input : task.task.inputs()) {
-            readers.put(input, task);
-            Groups.Committed at = committed.get(input);
-            if (at != null) {
-                its.put(input, new OffsetAndMetadata(at.offset(), at.metadata()));
-                consumer.seek(input, at.offset());
-            } else {
-                AutoOffsetReset reset = sub.sources().get(input.topic()).reading().reset();
-                if (reset != null) begin(input, reset);
-            }
+        StreamTask task = null;
+        try {
+            task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
+            task.open();
+        } catch (Throwable failure) {
+            // Stores that were opened before the failure would keep the next thread from opening them.
+            Cleanup cleanup = new Cleanup(failure);
+            StreamTask half = task;
+            if (half != null) cleanup.run(() -> half.close(false));
+            if (failure instanceof TaskCorruptedException) cleanup.run(() -> application.directory().wipe(id));
+            application.directory().unlock(id, this);
+            throw failure;
         }
-        task.task.resume(its);
-        consumer.pause(task.task.inputs());
+        held.put(id, new HeldTask(id, task, stage));
+        application.idleState().taken(id);
     }
 
-    private void begin(TopicPartition input, AutoOffsetReset reset) {
-        List<TopicPartition> one = List.of(input);
-        switch (reset.strategy()) {
-            case "earliest" -> consumer.seekToBeginning(one);
-            case "latest" -> consumer.seekToEnd(one);
-            case "by_duration" -> consumer.seekToTime(one, Math.max(0,
-                    application.world().clock().wallMs() - reset.duration().orElseThrow().toMillis()));
-            default -> throw new moldau.client.consumer.NoOffsetForPartitionException(input);
+    private void prepare(TopologyPlan plan, List<HeldTask> fresh) {
+        Map<TopicPartition, Groups.Committed> committed = application.committed();
+        for (HeldTask each : fresh) {
+            if (each.stage != Stage.RESTORING) continue;
+            Map<TopicPartition, OffsetAndMetadata> resumed =
+                    inputStart.seek(plan.subTopology(each.id.subtopology()), each.task.inputs(), committed);
+            each.task.resume(resumed);
+            resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));
+        }
+        Set<TaskId> strange = restorer.begin(fresh, committed);
+        for (HeldTask each : fresh) each.isPrepared = true;
+        for (TaskId each : strange) {
+            LOG.warn("The state of task {} is not that of its changelog any more: it is made anew", each);
+            wipe(held.get(each));
         }
     }
 
@@ -201,99 +180,107 @@ final class Tasks {
     void tellFilling() {
         if (!consumer.isSettled()) return;
         for (HeldTask each : held.values()) {
-            if (each.stage != Stage.RESTORING) continue;
+            if (each.stage != Stage.RESTORING || !each.isPrepared) continue;
             each.hasToldFilling = true;
-            consumer.commitOffsetsAsync(each.task.told(
-                    restoring.filling(each), application.world().clock().wallMs()));
+            consumer.commitAsync(each.task.told(restorer.filling(each), application.world().clock().wallMs()));
+        }
+    }
+
+    /// Starts the tasks whose stores are complete.
+    ///
+    /// @param isPaused then only those start that have no stores to fill
+    void startComplete(boolean isPaused) {
+        for (HeldTask each : held.values()) {
+            if (each.stage != Stage.RESTORING || !each.isPrepared) continue;
+            if (isPaused ? each.task.changelogs().isEmpty() : restorer.isComplete(each)) start(each);
         }
     }
 
     private void start(HeldTask task) {
-        if (task.hasToldFilling) consumer.commitOffsetsAsync(task.task.told(null, 0));
+        restorer.leave(task, SuspendReason.PROMOTED);
+        if (task.hasToldFilling) consumer.commitAsync(task.task.told(null, 0));
         task.hasToldFilling = false;
         // If the thread has to drop the task, what was restored need not be read again.
         task.task.checkpoint();
-        task.task.activate(application.world().clock().wallMs());
+        // From here on its stores may have what is not committed: processors write to them as they are made.
         task.stage = Stage.RUNNING;
+        task.task.activate(application.hooks().wallMs().getAsLong());
+        for (TopicPartition each : task.task.inputs()) readers.put(each, task);
+        task.full.clear();
         consumer.resume(task.task.inputs());
         show();
         LOG.info("Task {} runs", task.id);
     }
 
-    /// Reads changelogs for a while, and starts the tasks whose stores are complete.
-    void restore(Duration timeout) {
-        for (HeldTask each : restoring.step(timeout)) start(each);
-    }
-
-    /// Closes the tasks that read these partitions, once what they did has been committed.
-    ///
-    /// @param resting tasks whose stores stay here
-    void closeReaders(Collection<TopicPartition> partitions, Set<TaskId> resting) {
-        Set<HeldTask> concerned = new HashSet<>();
-        for (TopicPartition each : partitions) {
-            HeldTask reader = readers.get(each);
-            if (reader != null && !resting.contains(reader.id)) concerned.add(reader);
-        }
-        for (HeldTask each : concerned) close(each, true);
-    }
-
-    void closeAll(boolean clean) {
-        RuntimeException first = null;
-        for (HeldTask each : List.copyOf(held.values())) {
-            try {
-                close(each, clean);
-            } catch (RuntimeException failure) {
-                if (first == null) first = failure;
-            }
-        }
-        if (first != null) throw first;
+    /// Closes all tasks, whatever some of them throw, and opens none until the next [#assign].
+    void closeAll(boolean isCommitted) {
+        active = Map.of();
+        standby = Map.of();
+        isWaiting = false;
+        Cleanup cleanup = new Cleanup();
+        for (HeldTask each : List.copyOf(held.values())) cleanup.run(() -> close(each, isCommitted));
+        show();
+        cleanup.rethrow();
     }
 
     private void close(HeldTask task, boolean isCommitted) {
-        // The stores of a task that does not run have what their changelogs say. One that has just stopped
-        // running may have a little more, which only counts under exactly-once.
-        boolean clean = isCommitted || !task.isRunning() && !application.config().exactlyOnce();
+        // The stores of a task that does not run have what their changelogs say.
+        boolean isClean = isCommitted || !task.isRunning();
         held.remove(task.id);
         show();
         readers.values().removeIf(each -> each == task);
-        restoring.leave(task);
-        try {
-            long offsetSum = 0;
-            for (StreamTask.ChangelogState each : task.task.changelogs()) offsetSum += each.lastOffset() + 1;
-            task.task.close(clean);
-            // Otherwise it may have changes that were never committed.
-            if (clean || !application.config().exactlyOnce()) {
-                if (application.directory().isKept()) application.idleState().left(task.id, offsetSum);
-            } else {
-                application.directory().wipe(task.id);
-            }
-        } finally {
-            application.directory().unlock(task.id, this);
+        Cleanup cleanup = new Cleanup();
+        cleanup.run(() -> restorer.leave(task, SuspendReason.MIGRATED));
+        cleanup.run(() -> {
+            if (application.directory().isKept()) application.idleState().left(task.id, offsetSum(task));
+        });
+        cleanup.run(() -> task.task.close(isClean));
+        // Under exactly-once, changes that were never committed must not be found again.
+        if (application.config().exactlyOnce() && (!isClean || cleanup.hasFailed())) {
+            cleanup.run(() -> deleteState(task.id));
         }
+        application.directory().unlock(task.id, this);
+        cleanup.rethrow();
+    }
+
+    private void deleteState(TaskId task) {
+        application.idleState().taken(task);
+        application.directory().wipe(task);
     }
 
     /// Closes a task and deletes its state, which is then made anew from the changelogs.
     private void wipe(HeldTask task) {
         close(task, false);
-        application.directory().wipe(task.id);
-        application.idleState().taken(task.id);
+        if (!application.directory().lock(task.id, this)) return;
+        try {
+            deleteState(task.id);
+        } finally {
+            application.directory().unlock(task.id, this);
+        }
     }
 
-    /// Drops tasks whose state is not what it should be.
-    void wipe(Set<TaskId> tasks) {
-        for (TaskId each : tasks) if (held.containsKey(each)) wipe(held.get(each));
+    /// Drops tasks whose state is not what it should be, to open them anew. Under exactly-once all that run go with
+    /// them, for one transaction has what they all did.
+    void revive(Set<TaskId> corrupted) {
         isWaiting = true;
+        for (HeldTask each : List.copyOf(held.values())) {
+            if (corrupted.contains(each.id) || each.isRunning() && application.config().exactlyOnce()) wipe(each);
+        }
     }
 
-    /// Shows other threads what is here now.
+    /// Shows other threads what is here now, and what is about to be.
     private void show() {
         List<OpenTask> all = new ArrayList<>();
         for (HeldTask each : held.values()) {
             Map<String, TopicPartition> changelogs = new HashMap<>();
             each.task.changelogs().forEach(log -> changelogs.put(log.store(), log.changelog()));
-            all.add(new OpenTask(each.id, each.stage, each.task.inputs(), each.task.stateStores(), changelogs,
+            all.add(new OpenTask(each.id, each.stage, each.progress, each.task.stateStores(), changelogs,
                     each.task.meters()));
         }
+        active.forEach((id, inputs) -> {
+            if (held.containsKey(id)) return;
+            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of(), null));
+        });
         shown = List.copyOf(all);
     }
 

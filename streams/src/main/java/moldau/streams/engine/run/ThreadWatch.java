@@ -1,13 +1,12 @@
 package moldau.streams.engine.run;
 
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import moldau.streams.processor.StateRestoreListener;
 
 /// Who started the threads, and hears of them. Called from the threads.
 interface ThreadWatch {
     void changed(TaskLoop thread, ThreadState state);
 
-    /// @param memberId of the thread in the application's group
+    /// @param memberId of the thread in the application's group; null once it has left
     void isMember(TaskLoop thread, String memberId);
 
     /// The thread's standby tasks have come up to date.
@@ -24,6 +23,4 @@ interface ThreadWatch {
 
     /// The whole instance is to end, in error.
     void shutDown();
-
-    StateRestoreListener restoreListener();
 }

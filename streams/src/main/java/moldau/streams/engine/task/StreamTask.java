@@ -296,7 +296,8 @@ public final class StreamTask {
     /// Closes the processors and leaves the stores open, which may go on as copies on standby. What
     /// they held back must have gone on. The task may be activated anew.
     public void deactivate() {
-        for (TaskStep step : steps) step.close();
+        Cleanup cleanup = new Cleanup();
+        for (TaskStep step : steps) cleanup.run(step::close);
         steps = List.of();
         byPartition.clear();
         inlets = new PartitionInput[0];
@@ -306,6 +307,7 @@ public final class StreamTask {
         now.streamTimeMs = -1;
         progressed = false;
         commitWanted = false;
+        cleanup.rethrow();
     }
 
     /// As [#deactivate], for stores that others change from now on: what a cache remembers of them would be old when
@@ -320,9 +322,11 @@ public final class StreamTask {
     /// @param clean false if work was lost: then nothing more is written, and what is on disk is
     ///     not trusted under exactly-once
     public void close(boolean clean) {
-        deactivate();
-        if (clean) stores.commit();
-        stores.close(clean);
+        Cleanup cleanup = new Cleanup();
+        cleanup.run(this::deactivate);
+        if (clean && !cleanup.hasFailed()) cleanup.run(stores::commit);
+        cleanup.run(() -> stores.close(clean && !cleanup.hasFailed()));
+        cleanup.rethrow();
     }
 
     /// Closes processors and stores, and deletes what these have on disk, so that they are restored

@@ -13,4 +13,8 @@ import moldau.streams.processor.StateStore;
 /// @param directory the application's state directory; a task's own is below
 /// @param globalStores stores that every instance has in full, by name
 public record Surroundings(StreamsConfig config, TaskOutput output, Cache cache, File directory,
-        Map<String, StateStore> globalStores) {}
+        Map<String, StateStore> globalStores) {
+    public Surroundings withOutput(TaskOutput other) {
+        return new Surroundings(config, other, cache, directory, globalStores);
+    }
+}

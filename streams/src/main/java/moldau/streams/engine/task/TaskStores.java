@@ -185,16 +185,11 @@ final class TaskStores implements StoreContext {
 
     /// @param clean whether all that the stores have is committed
     void close(boolean clean) {
-        RuntimeException first = null;
+        Cleanup cleanup = new Cleanup();
         for (StateStore store : stores.values()) {
-            try {
-                if (!clean && store instanceof ManagedStore managed) managed.abandon();
-                else store.close();
-            } catch (RuntimeException failed) {
-                if (first == null) first = failed;
-            }
+            cleanup.run(!clean && store instanceof ManagedStore managed ? managed::abandon : store::close);
         }
-        if (first != null) throw first;
+        cleanup.rethrow();
     }
 
     /// Deletes what the stores have on disk.

@@ -1,4 +1,4 @@
-package moldau.streams.engine.run;
+package moldau.streams.engine.clients;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.wire.batch.Header;
 
 /// What a poll brought of one partition, in the order of offsets.
-record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+public record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
     /// A poll goes partition by partition.
     static List<PolledRecords> of(List<Received> all) {
         List<PolledRecords> parts = new ArrayList<>();
@@ -47,7 +47,7 @@ record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[], byte[
                 each.key(), each.value(), headers, epoch);
     }
 
-    private static byte[] bytes(ByteBuffer value) {
+    static byte[] bytes(ByteBuffer value) {
         if (value == null) return null;
         byte[] bytes = new byte[value.remaining()];
         value.get(value.position(), bytes);

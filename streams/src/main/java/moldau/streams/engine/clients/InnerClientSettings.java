@@ -1,4 +1,4 @@
-package moldau.streams.engine.run;
+package moldau.streams.engine.clients;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +11,7 @@ import moldau.client.config.AdminSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.ProducerSettings;
 import moldau.streams.StreamsConfig;
+import moldau.streams.StreamsSettings;
 
 /// The settings of the clients that an application opens: its own where clients know them, and those
 /// with the prefix of a client before them.
@@ -20,92 +21,95 @@ final class InnerClientSettings {
     private static final Map<String, String> EXACTLY_ONCE_PRODUCER = Map.of(
             "linger.ms", "100", "batch.size", "131072", "transaction.timeout.ms", "10000");
 
-    private final StreamsConfig config;
-    private final String clientId;
+    private static final List<String> PREFIXES = List.of(
+            "admin.", "producer.", "consumer.", "main.consumer.", "restore.consumer.", "global.consumer.", "topic.");
 
-    /// @param clientId the beginning of all clients' names
-    InnerClientSettings(StreamsConfig config, String clientId) {
+    private final StreamsConfig config;
+
+    /// @param own what the client is told
+    /// @param foreign what neither it nor Streams knows: interceptors and the like may
+    record OfClient(Map<String, Object> own, Map<String, Object> foreign) {
+        Map<String, String> texts() {
+            Map<String, String> texts = new HashMap<>();
+            own.forEach((key, value) -> texts.put(key, text(value)));
+            return texts;
+        }
+
+        Map<String, Object> objects() {
+            Map<String, Object> all = new HashMap<>(foreign);
+            all.putAll(own);
+            return all;
+        }
+    }
+
+    InnerClientSettings(StreamsConfig config) {
         this.config = config;
-        this.clientId = clientId;
     }
 
     /// Of a thread's consumer in the group.
     ///
     /// @param thread its number, from 1
-    Map<String, String> consumer(int thread) {
-        Map<String, String> settings = of(ConsumerSettings.TABLE, clientId + "-consumer-" + thread,
+    OfClient consumer(String clientId, int thread) {
+        Map<String, Object> settings = of(ConsumerSettings.TABLE, clientId,
                 Map.of("max.poll.records", "1000", "auto.offset.reset", "earliest"),
                 List.of("consumer.", "main.consumer."));
         settings.put("group.id", config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
-        settings.put("enable.auto.commit", "false");
-        settings.put("allow.auto.create.topics", "false");
-        if (config.exactlyOnce()) settings.put("isolation.level", "read_committed");
         settings.computeIfPresent("group.instance.id", (_, id) -> id + "-" + thread);
-        return settings;
+        return forReading(settings);
     }
 
-    /// Of a thread's consumer that reads changelogs.
-    Map<String, String> restoreConsumer(int thread) {
-        return wholeTopics("restore-consumer-" + thread, "restore.consumer.");
-    }
-
-    /// Of the consumer that fills global stores.
-    Map<String, String> globalConsumer() {
-        return wholeTopics("global-consumer", "global.consumer.");
-    }
-
-    /// Of a consumer that follows the changes of a store for one who asked.
-    Map<String, String> queryConsumer() {
-        return wholeTopics("query-consumer", "restore.consumer.");
-    }
-
-    private Map<String, String> wholeTopics(String name, String prefix) {
-        Map<String, String> settings = of(ConsumerSettings.TABLE, clientId + "-" + name,
+    /// Of a consumer outside of the group, which reads whole topics.
+    OfClient reader(String clientId, String prefix) {
+        Map<String, Object> settings = of(ConsumerSettings.TABLE, clientId,
                 Map.of("max.poll.records", "10000"), List.of("consumer.", prefix));
         settings.keySet().removeAll(List.of("group.id", "group.instance.id"));
-        settings.put("enable.auto.commit", "false");
-        settings.put("allow.auto.create.topics", "false");
         settings.put("auto.offset.reset", "earliest");
-        if (config.exactlyOnce()) settings.put("isolation.level", "read_committed");
-        return settings;
+        return forReading(settings);
     }
 
-    /// @param processId of the instance: under exactly-once, it takes its own transactions over
-    Map<String, String> producer(int thread, UUID processId) {
-        Map<String, String> settings = of(ProducerSettings.TABLE, clientId + "-producer-" + thread,
+    private OfClient forReading(Map<String, Object> settings) {
+        settings.put("group.protocol", "classic");
+        settings.put("enable.auto.commit", "false");
+        settings.put("allow.auto.create.topics", "false");
+        if (config.exactlyOnce()) settings.put("isolation.level", "read_committed");
+        return new OfClient(settings, foreign());
+    }
+
+    OfClient producer(String clientId, int thread, UUID processId) {
+        Map<String, Object> settings = of(ProducerSettings.TABLE, clientId,
                 config.exactlyOnce() ? EXACTLY_ONCE_PRODUCER : PRODUCER, List.of("producer."));
         if (config.exactlyOnce()) {
             settings.put("transactional.id", config.getString(StreamsConfig.APPLICATION_ID_CONFIG)
                     + "-" + processId + "-" + thread);
         }
-        return settings;
+        return new OfClient(settings, foreign());
     }
 
-    /// Whether results go as soon as there is nothing else to do. Not if the program says how long they are to
-    /// wait, and not if nobody may read them before they are committed.
-    boolean sendsWhenIdle() {
-        boolean isSet = config.originals().containsKey("linger.ms")
-                || config.originalsWithPrefix("producer.").containsKey("linger.ms");
-        return !isSet && !config.exactlyOnce();
+    OfClient admin(String clientId) {
+        return new OfClient(of(AdminSettings.TABLE, clientId, Map.of(), List.of("admin.")), Map.of());
     }
 
-    Map<String, String> admin() {
-        return of(AdminSettings.TABLE, clientId + "-admin", Map.of(), List.of("admin."));
-    }
-
-    private Map<String, String> of(SettingTable table, String name, Map<String, String> presets,
+    private Map<String, Object> of(SettingTable table, String clientId, Map<String, String> presets,
             List<String> prefixes) {
-        Map<String, String> settings = new HashMap<>(presets);
+        Map<String, Object> settings = new HashMap<>(presets);
         config.originals().forEach((key, value) -> {
-            if (table.has(key) && value != null) settings.put(key, text(value));
+            if (table.has(key) && value != null) settings.put(key, value);
         });
         for (String prefix : prefixes) {
             config.originalsWithPrefix(prefix).forEach((key, value) -> {
-                if (value != null) settings.put(key, text(value));
+                if (value != null) settings.put(key, value);
             });
         }
-        settings.put("client.id", name);
+        settings.put("client.id", clientId);
         return settings;
+    }
+
+    private Map<String, Object> foreign() {
+        Map<String, Object> foreign = new HashMap<>(config.originals());
+        foreign.entrySet().removeIf(each -> each.getValue() == null || StreamsSettings.TABLE.has(each.getKey())
+                || ConsumerSettings.TABLE.has(each.getKey()) || ProducerSettings.TABLE.has(each.getKey())
+                || PREFIXES.stream().anyMatch(each.getKey()::startsWith));
+        return foreign;
     }
 
     private static String text(Object value) {

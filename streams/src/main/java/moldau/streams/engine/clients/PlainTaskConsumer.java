@@ -1,0 +1,130 @@
+package moldau.streams.engine.clients;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.Assignor;
+import moldau.client.Consumer;
+import moldau.client.RebalanceListener;
+import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.OffsetAndMetadata;
+
+/// A plain consumer, on the loop of the instance.
+///
+/// @param group null if it is in none
+record PlainTaskConsumer(Consumer consumer, String group) implements TaskConsumer {
+    @Override
+    public void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor) {
+        consumer.subscribe(inputs.topics(), listener, assignor);
+    }
+
+    @Override
+    public void rejoin() {
+        consumer.rejoin();
+    }
+
+    @Override
+    public boolean isSettled() {
+        return consumer.isSettled();
+    }
+
+    @Override
+    public ConsumerGroupMetadata membership() {
+        return new ConsumerGroupMetadata(group, consumer.generation(), consumer.memberId(), consumer.instanceId());
+    }
+
+    @Override
+    public void assign(Collection<TopicPartition> partitions) {
+        consumer.assign(partitions);
+    }
+
+    @Override
+    public Set<TopicPartition> assignment() {
+        return consumer.assignment();
+    }
+
+    @Override
+    public List<PolledRecords> poll(Duration timeout) {
+        return PolledRecords.of(consumer.poll(timeout));
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        consumer.seek(partition, offset);
+    }
+
+    @Override
+    public void seekToBeginning(TopicPartition partition) {
+        consumer.seekToBeginning(List.of(partition));
+    }
+
+    @Override
+    public void seekToEnd(TopicPartition partition) {
+        consumer.seekToEnd(List.of(partition));
+    }
+
+    @Override
+    public void seekToTime(TopicPartition partition, long timestampMs) {
+        consumer.seekToTime(List.of(partition), timestampMs);
+    }
+
+    @Override
+    public long position(TopicPartition partition) {
+        return consumer.position(partition);
+    }
+
+    @Override
+    public long lag(TopicPartition partition) {
+        return consumer.lag(partition);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        return consumer.endOffsets(partitions);
+    }
+
+    @Override
+    public void pause(Collection<TopicPartition> partitions) {
+        consumer.pause(partitions);
+    }
+
+    @Override
+    public void resume(Collection<TopicPartition> partitions) {
+        consumer.resume(partitions);
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        consumer.commitOffsets(offsets);
+    }
+
+    @Override
+    public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        consumer.commitOffsetsAsync(offsets);
+    }
+
+    @Override
+    public void wakeup() {
+        consumer.wakeup();
+    }
+
+    @Override
+    public Map<MetricName, ? extends Metric> metrics() {
+        return Map.of();
+    }
+
+    @Override
+    public void close() {
+        consumer.close();
+    }
+
+    @Override
+    public void closeInGroup() {
+        consumer.closeInGroup();
+    }
+}

@@ -1,0 +1,55 @@
+package moldau.streams.engine.clients;
+
+import java.util.Map;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.Receipt;
+import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.OffsetAndMetadata;
+
+/// A plain producer, on the loop of the instance.
+record PlainTaskProducer(Producer producer) implements TaskProducer {
+    @Override
+    public void send(Event event, Receipt receipt) {
+        producer.send(event, receipt);
+    }
+
+    @Override
+    public int partitions(String topic) {
+        return producer.partitions(topic);
+    }
+
+    @Override
+    public void sendNow() {
+        producer.sendNow();
+    }
+
+    @Override
+    public void flush() {
+        producer.flush();
+    }
+
+    @Override
+    public void abort() {
+        producer.initTransactions();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership) {
+        if (!offsets.isEmpty()) producer.sendOffsetsToTransaction(offsets, membership);
+        producer.commitTransaction();
+    }
+
+    @Override
+    public Map<MetricName, ? extends Metric> metrics() {
+        return Map.of();
+    }
+
+    @Override
+    public void close() {
+        producer.close();
+    }
+}

@@ -1,0 +1,164 @@
+package moldau.streams.engine.clients;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import moldau.client.Assignor;
+import moldau.client.RebalanceListener;
+import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
+import moldau.client.consumer.CloseOptions;
+import moldau.client.consumer.Consumer;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.ConsumerRebalanceListener;
+import moldau.client.consumer.ConsumerRecords;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.consumer.OffsetAndTimestamp;
+
+/// A consumer with Kafka's interface, as a program's supplier made it.
+///
+/// @param assignor where the [SuppliedAssignor] in its settings finds ours
+record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<Assignor> assignor)
+        implements TaskConsumer {
+    private record Forwarder(RebalanceListener listener) implements ConsumerRebalanceListener {
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            listener.revoked(partitions);
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            listener.assigned(partitions);
+        }
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            listener.lost(partitions);
+        }
+    }
+
+    @Override
+    public void subscribe(Inputs inputs, RebalanceListener listener, Assignor ours) {
+        assignor.set(ours);
+        if (inputs.pattern() == null) consumer.subscribe(inputs.topics().get(), new Forwarder(listener));
+        else consumer.subscribe(inputs.pattern(), new Forwarder(listener));
+    }
+
+    @Override
+    public void rejoin() {
+        consumer.enforceRebalance();
+    }
+
+    @Override
+    public boolean isSettled() {
+        // It does not tell; it refuses the commit instead.
+        return true;
+    }
+
+    @Override
+    public ConsumerGroupMetadata membership() {
+        return consumer.groupMetadata();
+    }
+
+    @Override
+    public void assign(Collection<TopicPartition> partitions) {
+        consumer.assign(List.copyOf(partitions));
+    }
+
+    @Override
+    public Set<TopicPartition> assignment() {
+        return consumer.assignment();
+    }
+
+    @Override
+    public List<PolledRecords> poll(Duration timeout) {
+        ConsumerRecords<byte[], byte[]> came = consumer.poll(timeout);
+        List<PolledRecords> all = new ArrayList<>();
+        for (TopicPartition each : came.partitions()) {
+            if (!came.records(each).isEmpty()) all.add(new PolledRecords(each, came.records(each)));
+        }
+        return all;
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        consumer.seek(partition, offset);
+    }
+
+    @Override
+    public void seekToBeginning(TopicPartition partition) {
+        consumer.seekToBeginning(List.of(partition));
+    }
+
+    @Override
+    public void seekToEnd(TopicPartition partition) {
+        consumer.seekToEnd(List.of(partition));
+    }
+
+    @Override
+    public void seekToTime(TopicPartition partition, long timestampMs) {
+        OffsetAndTimestamp found = consumer.offsetsForTimes(Map.of(partition, timestampMs)).get(partition);
+        if (found == null) seekToEnd(partition);
+        else seek(partition, found.offset());
+    }
+
+    @Override
+    public long position(TopicPartition partition) {
+        return consumer.position(partition);
+    }
+
+    @Override
+    public long lag(TopicPartition partition) {
+        return consumer.currentLag(partition).orElse(-1);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        return consumer.endOffsets(partitions);
+    }
+
+    @Override
+    public void pause(Collection<TopicPartition> partitions) {
+        consumer.pause(partitions);
+    }
+
+    @Override
+    public void resume(Collection<TopicPartition> partitions) {
+        consumer.resume(partitions);
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        consumer.commitSync(offsets);
+    }
+
+    @Override
+    public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        consumer.commitAsync(offsets, (_, _) -> { });
+    }
+
+    @Override
+    public void wakeup() {
+        // Its own wakeup could hit the last commit instead. A poll ends by itself within poll.ms.
+    }
+
+    @Override
+    public Map<MetricName, ? extends Metric> metrics() {
+        return consumer.metrics();
+    }
+
+    @Override
+    public void close() {
+        consumer.close();
+    }
+
+    @Override
+    public void closeInGroup() {
+        consumer.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
+    }
+}

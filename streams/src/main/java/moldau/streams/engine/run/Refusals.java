@@ -1,0 +1,52 @@
+package moldau.streams.engine.run;
+
+import java.util.List;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.common.errors.FencedInstanceIdException;
+import moldau.client.common.errors.IllegalGenerationException;
+import moldau.client.common.errors.InvalidPidMappingException;
+import moldau.client.common.errors.InvalidProducerEpochException;
+import moldau.client.common.errors.InvalidTxnStateException;
+import moldau.client.common.errors.ProducerFencedException;
+import moldau.client.common.errors.Translation;
+import moldau.client.common.errors.UnknownMemberIdException;
+import moldau.client.common.errors.UnknownProducerIdException;
+import moldau.client.consumer.CommitFailedException;
+import moldau.streams.errors.StreamsException;
+
+/// What the failures of clients mean to a thread, whichever of the two kinds of client threw them.
+final class Refusals {
+    private static final List<Class<?>> MIGRATIONS = List.of(CommitFailedException.class,
+            IllegalGenerationException.class, UnknownMemberIdException.class, FencedInstanceIdException.class,
+            ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
+            UnknownProducerIdException.class, InvalidTxnStateException.class);
+    private static final int CAUSES_MAX = 8;
+
+    private Refusals() {}
+
+    /// Whether the group or the coordinator of transactions has gone on without the thread.
+    static boolean isMigration(Throwable failure) {
+        return MIGRATIONS.stream().anyMatch(each -> isCausedBy(failure, each));
+    }
+
+    static boolean isCausedBy(Throwable failure, Class<?> type) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+            if (type.isInstance(underKafkasName(cause))) return true;
+            cause = cause.getCause();
+        }
+        return false;
+    }
+
+    /// What the program is told has ended a thread: an error as it is, an exception as one of Streams.
+    static Throwable forProgram(Throwable failure) {
+        if (failure instanceof Error || failure instanceof StreamsException) return failure;
+        return new StreamsException(String.valueOf(failure.getMessage()), underKafkasName(failure));
+    }
+
+    private static Throwable underKafkasName(Throwable failure) {
+        return failure instanceof Refused || failure instanceof Unreachable
+                ? Translation.of((RuntimeException) failure) : failure;
+    }
+}

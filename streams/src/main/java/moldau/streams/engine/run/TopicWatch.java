@@ -1,0 +1,56 @@
+package moldau.streams.engine.run;
+
+import java.util.List;
+import java.util.Map;
+import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks, for the leader of the group, whether the topics are still as they were when it assigned their partitions.
+/// No fetch tells that a topic has grown, and one that is deleted only falls silent.
+final class TopicWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
+    private static final long EVERY_MS = 3_000;
+
+    private final Application application;
+    private final Map<String, Integer> assigned;
+    private volatile boolean isAsking;
+    private volatile boolean hasChanged;
+    private long askAtMs;
+
+    /// @param assigned partitions by topic
+    TopicWatch(Application application, Map<String, Integer> assigned) {
+        this.application = application;
+        this.assigned = Map.copyOf(assigned);
+        this.askAtMs = application.world().clock().nowMs() + EVERY_MS;
+    }
+
+    /// Whether a change has been seen. It asks now and then, and never waits for the answer.
+    boolean hasChanged() {
+        long nowMs = application.world().clock().nowMs();
+        if (nowMs >= askAtMs && !isAsking && !assigned.isEmpty()) {
+            askAtMs = nowMs + EVERY_MS;
+            isAsking = true;
+            Thread.ofVirtual().name("topics-" + application.id()).start(this::ask);
+        }
+        return hasChanged;
+    }
+
+    private void ask() {
+        try {
+            for (var topic : application.admin().links().metadata(List.copyOf(assigned.keySet()), false).topics()) {
+                boolean isGone = topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+                boolean isResized = topic.errorCode() == Errors.NONE
+                        && topic.partitions().size() != assigned.get(topic.name());
+                if (!isGone && !isResized) continue;
+                LOG.info("Topic {} {}, so tasks are assigned anew", topic.name(),
+                        isGone ? "is gone" : "has " + topic.partitions().size() + " partitions");
+                hasChanged = true;
+            }
+        } catch (RuntimeException silent) {
+            LOG.debug("The topics of {} could not be looked at", application.id(), silent);
+        } finally {
+            isAsking = false;
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/// What programs and frameworks use although Kafka calls it internal.
+package moldau.streams.processor.internals;
