@@ -225,7 +225,7 @@ public class KafkaStreams implements AutoCloseable {
     ///
     /// @throws moldau.client.common.errors.TimeoutException if the thread takes longer; it goes on ending
     public Optional<String> removeStreamThread(Duration timeout) {
-        return engine.removeThread(checked(timeout));
+        return engine.removeThread(timeout);
     }
 
     /// Deletes what this instance keeps on disk. Before [#start] or after [#close].
