@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.MetadataRequest;
@@ -27,6 +26,7 @@ public final class Leaders {
     /// When somebody last told of the cluster, or nobody did for the first time since.
     private long heardMs;
     private boolean isUnheard;
+    private volatile double drawnMs = Double.NaN;
 
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
     /// @param leaders by partition; [#NOBODY] where there is none
@@ -56,6 +56,11 @@ public final class Leaders {
     /// The topic with an id; null if it is not one of ours.
     public String nameOf(Uuid id) {
         return picture.names().get(id);
+    }
+
+    /// For how long nobody has told of the cluster; NaN if nobody ever has.
+    public double ageMs() {
+        return links.nowMs() - drawnMs;
     }
 
     /// Where a broker listens; null if it is not known.
@@ -136,5 +141,6 @@ public final class Leaders {
         // Another is asked next: this one may be cut off from those who know.
         if (picture.isNewerThan(answer)) behind++;
         picture = picture.after(answer);
+        drawnMs = links.nowMs();
     }
 }

@@ -5,7 +5,7 @@ import moldau.client.common.header.Headers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All interceptors of one producer, one after the other. None of them can keep a record from being sent.
+/// All interceptors of one producer, one after the other. No exception of theirs keeps a record from being sent.
 final class Interceptors<K, V> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Interceptors.class);
 
@@ -15,16 +15,12 @@ final class Interceptors<K, V> implements AutoCloseable {
         this.all = all;
     }
 
-    boolean isEmpty() {
-        return all.isEmpty();
-    }
-
     ProducerRecord<K, V> sending(ProducerRecord<K, V> record) {
         ProducerRecord<K, V> now = record;
         for (ProducerInterceptor<K, V> each : all) {
             try {
                 now = each.onSend(now);
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 LOG.warn("{} failed before a record of topic {} was sent", each.getClass().getName(),
                         record.topic(), e);
             }
@@ -36,7 +32,8 @@ final class Interceptors<K, V> implements AutoCloseable {
         for (ProducerInterceptor<K, V> each : all) {
             try {
                 each.onAcknowledgement(metadata, why, headers);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
+                // An Error too: on the producer's thread nobody could take it, and the callback is still to come.
                 LOG.warn("{} failed when it heard of {}", each.getClass().getName(), metadata, e);
             }
         }

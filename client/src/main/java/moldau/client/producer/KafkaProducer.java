@@ -1,12 +1,18 @@
 package moldau.client.producer;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import moldau.base.settings.Settings;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -18,18 +24,32 @@ import moldau.client.common.MetricName;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.config.ConfigException;
+import moldau.client.common.errors.ApiException;
+import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.ProducerFencedException;
 import moldau.client.common.errors.SerializationException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.header.Header;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.serialization.Serializer;
+import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
+import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.metrics.TelemetryPush;
+import moldau.client.engine.producer.ProducerEngine;
+import moldau.client.engine.producer.TransactionDriver;
+import moldau.client.engine.producer.TransactionFailure;
+import moldau.client.producer.ProducerMetrics.Timed;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Sends records whose keys and values are objects. Callable from any thread; one for the whole process is
-/// best. Below it is [moldau.client.Producer], which knows bytes.
+/// best. [moldau.client.Producer] is the same engine for bytes.
 ///
 /// ```java
 /// try (var producer = new KafkaProducer<String, String>(settings)) {
@@ -37,17 +57,31 @@ import moldau.client.consumer.OffsetAndMetadata;
 /// }
 /// ```
 public class KafkaProducer<K, V> implements Producer<K, V> {
-    private static final String PARTITIONER = ProducerConfig.PARTITIONER_CLASS_CONFIG;
-    private static final int ANY = RecordMetadata.UNKNOWN_PARTITION;
+    public static final String NETWORK_THREAD_PREFIX = "kafka-producer-network-thread";
+    public static final String PRODUCER_METRIC_GROUP_NAME = "producer-metrics";
 
-    private final moldau.client.Producer engine;
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaProducer.class);
+    private static final String PARTITIONER = ProducerConfig.PARTITIONER_CLASS_CONFIG;
+    private static final String KEY_SERIALIZER = ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG;
+    private static final String VALUE_SERIALIZER = ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG;
+    private static final String INTERCEPTORS = ProducerConfig.INTERCEPTOR_CLASSES_CONFIG;
+    private static final int ANY = RecordMetadata.UNKNOWN_PARTITION;
+    /// The turn of a record that the engine has not admitted.
+    private static final long NOT_ADMITTED = -1;
+    private static final AtomicInteger UNNAMED = new AtomicInteger();
+
+    private final ProducerEngine engine;
     private final Serializer<K> keySerializer;
     private final Serializer<V> valueSerializer;
     /// Null if the engine picks partitions.
     private final Partitioner partitioner;
+    /// Null if there are none.
     private final Interceptors<K, V> interceptors;
-    /// Null without a `transactional.id`.
-    private final TransactionStage stage;
+    private final ClientRegistry registry;
+    private final ProducerMetrics metrics;
+    private final TelemetryPush telemetry;
+    /// What is closed with the producer, the last made first.
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
     public KafkaProducer(Map<String, Object> configs) {
         this(configs, null, null);
@@ -69,33 +103,68 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     }
 
     private KafkaProducer(Given given, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
-        this.keySerializer = keySerializer != null ? keySerializer
-                : serializer(given, ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, true);
-        this.valueSerializer = valueSerializer != null ? valueSerializer
-                : serializer(given, ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, false);
-        this.partitioner = given.has(PARTITIONER) ? given.one(PARTITIONER, Partitioner.class) : null;
-        if (partitioner != null) partitioner.configure(given.values());
-        List<ProducerInterceptor<K, V>> all = new ArrayList<>();
-        for (ProducerInterceptor<?, ?> each
-                : given.all(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, ProducerInterceptor.class)) {
-            @SuppressWarnings("unchecked")
-            ProducerInterceptor<K, V> typed = (ProducerInterceptor<K, V>) each;
-            all.add(typed);
-        }
-        this.interceptors = new Interceptors<>(all);
-        this.stage = given.has(ProducerConfig.TRANSACTIONAL_ID_CONFIG) ? new TransactionStage() : null;
+        String clientId = clientId(given);
+        // Plug-ins are told the name that the producer goes by, also if it is made up.
+        given.values().put(ProducerConfig.CLIENT_ID_CONFIG, clientId);
         try {
-            this.engine = moldau.client.Producer.open(given.texts(PARTITIONER));
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(e.getMessage());
+            Settings settings = Settings.parse(ProducerSettings.TABLE,
+                    given.texts(PARTITIONER, KEY_SERIALIZER, VALUE_SERIALIZER, INTERCEPTORS)).orThrow();
+            this.registry = new ClientRegistry("kafka.producer", clientId, given.values());
+            parts.push(registry);
+            this.metrics = new ProducerMetrics(registry);
+            this.keySerializer = serializer(keySerializer, given, KEY_SERIALIZER);
+            this.valueSerializer = serializer(valueSerializer, given, VALUE_SERIALIZER);
+            this.partitioner = given.has(PARTITIONER) ? partitioner(given) : null;
+            this.interceptors = interceptors(given);
+            this.engine = ProducerEngine.open(ProducerEngine.Face.KAFKA, null, settings, metrics);
+            metrics.watch(engine, settings.get(ProducerSettings.BUFFER_MEMORY));
+            this.telemetry = new TelemetryPush(engine.links(), engine.leaders()::endpoints, registry,
+                    settings.get(ConnectionSettings.ENABLE_METRICS_PUSH));
+        } catch (RuntimeException e) {
+            closeParts();
+            throw switch (e) {
+                case ConfigException wrong -> wrong;
+                case IllegalArgumentException wrong -> (ConfigException) new ConfigException(wrong.getMessage())
+                        .initCause(wrong);
+                default -> new KafkaException("Producer " + clientId + " cannot be made: " + e.getMessage(), e);
+            };
         }
     }
 
-    private static <T> Serializer<T> serializer(Given given, String name, boolean isKey) {
+    private static String clientId(Given given) {
+        Object named = given.values().get(ProducerConfig.CLIENT_ID_CONFIG);
+        if (named != null) return named.toString();
+        Object transactionalId = given.values().get(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
+        return "producer-" + (transactionalId != null ? transactionalId : UNNAMED.incrementAndGet());
+    }
+
+    /// @param ready what the program has made and configured itself; null for that of the setting
+    private <T> Serializer<T> serializer(Serializer<T> ready, Given given, String setting) {
         @SuppressWarnings("unchecked")
-        Serializer<T> serializer = (Serializer<T>) given.one(name, Serializer.class);
-        serializer.configure(given.values(), isKey);
-        return serializer;
+        Serializer<T> serializer = ready != null ? ready : (Serializer<T>) given.one(setting, Serializer.class);
+        parts.push(serializer);
+        if (ready == null) serializer.configure(given.values(), setting.equals(KEY_SERIALIZER));
+        return registry.monitor(serializer, setting);
+    }
+
+    private Partitioner partitioner(Given given) {
+        Partitioner made = given.one(PARTITIONER, Partitioner.class);
+        parts.push(made);
+        made.configure(given.values());
+        return registry.monitor(made, PARTITIONER);
+    }
+
+    private Interceptors<K, V> interceptors(Given given) {
+        List<ProducerInterceptor<K, V>> all = new ArrayList<>();
+        for (ProducerInterceptor<?, ?> each : given.all(INTERCEPTORS, ProducerInterceptor.class)) {
+            @SuppressWarnings("unchecked")
+            ProducerInterceptor<K, V> typed = (ProducerInterceptor<K, V>) each;
+            all.add(registry.monitor(typed, INTERCEPTORS));
+        }
+        if (all.isEmpty()) return null;
+        var chain = new Interceptors<>(all);
+        parts.push(chain);
+        return chain;
     }
 
     @Override
@@ -106,32 +175,57 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     /// Sends a record without waiting until it is written, except while `buffer.memory` is full or nothing
     /// is known of the topic.
     ///
+    /// A failure is told in one of two ways. An [ApiException] goes to the future and the callback, and the transaction
+    /// cannot be committed after it. Anything else is thrown, and leaves the transaction as it was, without the record.
+    ///
     /// @throws SerializationException if key or value are not what their serializer takes
-    /// @throws IllegalStateException if the producer is closed
+    /// @throws IllegalStateException if the producer is closed, or has a `transactional.id` and no open transaction
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
-        if (stage != null) stage.checkSending();
-        ProducerRecord<K, V> sent = interceptors.isEmpty() ? record : interceptors.sending(record);
+        ProducerRecord<K, V> sent = interceptors == null ? record : interceptors.sending(record);
         Headers headers = sent.headers();
         String topic = sent.topic();
-        byte[] key = bytes(keySerializer, topic, headers, sent.key(), "key");
-        byte[] value = bytes(valueSerializer, topic, headers, sent.value(), "value");
-        if (headers instanceof RecordHeaders closing) closing.setReadOnly();
-        int partition = sent.partition() == null ? ANY : sent.partition();
-        var pending = new Pending(new TopicPartition(topic, partition), callback,
-                interceptors.isEmpty() ? null : interceptors, headers,
-                key == null ? -1 : key.length, value == null ? -1 : value.length);
-        if (partition == ANY && partitioner != null) {
-            try {
-                partition = partition(sent, key, value);
-            } catch (Refused | Unreachable e) {
-                pending.refused(e);
-                return pending;
+        var pending = new Pending(topic, sent.partition() == null ? ANY : sent.partition(), callback, interceptors,
+                headers);
+        long turn = NOT_ADMITTED;
+        try {
+            turn = engine.admit();
+            byte[] key = bytes(keySerializer, topic, headers, sent.key(), "key");
+            byte[] value = bytes(valueSerializer, topic, headers, sent.value(), "value");
+            int partition = sent.partition() != null ? sent.partition()
+                    : partitioner != null ? partition(sent, key, value) : ANY;
+            if (headers instanceof RecordHeaders closing) closing.setReadOnly();
+            pending.sized(key == null ? -1 : key.length, value == null ? -1 : value.length);
+            long timestampMs = sent.timestamp() == null ? Event.NOW : sent.timestamp();
+            if (!engine.append(turn, new Event(topic, partition, timestampMs, key, value, wire(headers)), pending)) {
+                throw new BufferExhaustedException(engine.noRoom());
             }
+        } catch (Refused | Unreachable e) {
+            notSent(turn, pending, engine.isClosed()
+                    ? new KafkaException(e.getMessage(), e) : ProducerFailures.ofLookup(e));
+        } catch (TransactionFailure e) {
+            notSent(turn, pending, ProducerFailures.ofTransaction(e));
+        } catch (RuntimeException e) {
+            notSent(turn, pending, e);
+        } catch (Throwable e) {
+            // An Error, or a checked exception from a language that does not check them.
+            engine.withdrawn(turn);
+            throw e;
         }
-        long timestampMs = sent.timestamp() == null ? Event.NOW : sent.timestamp();
-        engine.send(new Event(topic, partition, timestampMs, key, value, wire(headers)), pending);
         return pending;
+    }
+
+    /// The transaction hears of it first, then the program.
+    private void notSent(long turn, Pending pending, RuntimeException why) {
+        metrics.refused(why);
+        if (why instanceof ApiException) {
+            engine.failed(turn, why);
+            pending.failed(why);
+            return;
+        }
+        engine.withdrawn(turn);
+        pending.thrown(why);
+        throw why;
     }
 
     private static <T> byte[] bytes(
@@ -146,7 +240,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     }
 
     private int partition(ProducerRecord<K, V> record, byte[] key, byte[] value) {
-        Cluster cluster = engine.clusterKnown(record.topic());
+        Cluster cluster = engine.topics().clusterKnown(record.topic());
         int chosen = partitioner.partition(record.topic(), record.key(), key, record.value(), value, cluster);
         if (chosen < 0) {
             throw new IllegalArgumentException(partitioner.getClass().getName() + " chose partition " + chosen
@@ -163,90 +257,111 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return wire;
     }
 
-    /// Waits until everything that was sent is written or has failed.
+    /// Waits until everything that was sent is written or has failed, and its callbacks have run.
+    ///
+    /// @throws KafkaException in a callback, where it would wait for itself
     @Override
     public void flush() {
-        engine.flush();
+        if (engine.isInCallback()) {
+            throw new KafkaException("flush() in a callback would wait for itself: call it from a thread of yours");
+        }
+        long beganNanos = System.nanoTime();
+        try {
+            engine.flush().get();
+        } catch (InterruptedException e) {
+            throw new InterruptException("flush() was interrupted; its records are still being sent", e);
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        } finally {
+            metrics.spent(Timed.FLUSH, System.nanoTime() - beganNanos);
+        }
     }
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic) {
-        return asked(() -> engine.cluster(topic)).partitionsForTopic(topic);
-    }
-
-    private static <A> A asked(Supplier<A> question) {
+        Objects.requireNonNull(topic, "partitionsFor() needs the name of a topic");
         try {
-            return question.get();
+            return engine.topics().clusterKnown(topic).partitionsForTopic(topic);
         } catch (Refused | Unreachable e) {
-            throw Translation.of(e);
+            throw ProducerFailures.ofLookup(e);
         }
     }
 
-    /// None yet.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        return Map.of();
+        return registry.view();
     }
 
-    /// @throws IllegalStateException always: this client sends no telemetry
+    /// Offers a metric of the program's to brokers that ask for it (KIP-714).
+    @Override
+    public void registerMetricForSubscription(KafkaMetric metric) {
+        telemetry.add(metric);
+    }
+
+    @Override
+    public void unregisterMetricFromSubscription(KafkaMetric metric) {
+        telemetry.remove(metric);
+    }
+
+    /// The id under which brokers know this producer's metrics.
+    ///
+    /// @return null if the brokers take no metrics, or none has answered in time
+    /// @throws IllegalStateException if `enable.metrics.push` is false
     @Override
     public Uuid clientInstanceId(Duration timeout) {
-        throw new IllegalStateException("This client sends no telemetry, so it has no instance id.");
-    }
-
-    private TransactionStage stage() {
-        if (stage != null) return stage;
-        throw new IllegalStateException(
-                "Cannot use transactional methods without enabling transactions by setting the "
-                        + ProducerConfig.TRANSACTIONAL_ID_CONFIG + " configuration property");
+        return telemetry.instanceId(timeout);
     }
 
     /// Takes over from earlier producers of the same `transactional.id`. Comes first.
+    ///
+    /// This call, a commit and an abort go on when they have thrown a time-out: only the same call may follow.
     @Override
     public void initTransactions() {
-        stage().checkNew();
-        transact(engine::initTransactions);
-        stage.end();
+        transact(Timed.INIT, engine.transactions()::init);
     }
 
     @Override
-    public void beginTransaction() {
-        stage().begin();
+    public void beginTransaction() throws ProducerFencedException {
+        transact(Timed.BEGIN, engine.transactions()::begin);
     }
 
     /// Has the group's offsets committed with the transaction, and only then.
     @Override
     public void sendOffsetsToTransaction(
-            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
-        if (groupMetadata == null) throw new IllegalArgumentException("Consumer group metadata could not be null");
-        stage().checkOpen("send offsets");
-        if (offsets.isEmpty()) return;
-        transact(() -> engine.sendOffsetsToTransaction(offsets, groupMetadata));
+            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata)
+            throws ProducerFencedException {
+        if (groupMetadata == null || groupMetadata.generationId() > 0 && groupMetadata.memberId().isEmpty()) {
+            throw new IllegalArgumentException("Offsets need what groupMetadata() of their consumer gives, not "
+                    + groupMetadata);
+        }
+        TransactionDriver transactions = engine.transactions();
+        if (!offsets.isEmpty()) transact(Timed.OFFSETS, () -> transactions.sendOffsets(offsets, groupMetadata));
     }
 
     /// Waits until everything is written, and lets it be read.
+    ///
+    /// @throws KafkaException if a record of the transaction has failed, whether or not somebody looked at its future
     @Override
-    public void commitTransaction() {
-        stage().checkOpen("commit");
-        transact(engine::commitTransaction);
-        stage.end();
+    public void commitTransaction() throws ProducerFencedException {
+        transact(Timed.COMMIT, engine.transactions()::commit);
     }
 
     /// Makes sure that nobody who reads committed records ever sees this transaction's.
     @Override
-    public void abortTransaction() {
-        stage().checkOpen("abort");
-        transact(engine::abortTransaction);
-        stage.end();
+    public void abortTransaction() throws ProducerFencedException {
+        transact(Timed.ABORT, engine.transactions()::abort);
     }
 
-    private void transact(Runnable step) {
+    private void transact(Timed what, Runnable call) {
+        long beganNanos = System.nanoTime();
         try {
-            step.run();
-        } catch (Refused | Unreachable e) {
-            KafkaException why = Translation.of(e);
-            stage.failed(why);
-            throw why;
+            call.run();
+        } catch (TransactionFailure e) {
+            throw ProducerFailures.ofTransaction(e);
+        } catch (Unreachable e) {
+            throw Translation.of(e);
+        } finally {
+            metrics.spent(what, System.nanoTime() - beganNanos);
         }
     }
 
@@ -255,15 +370,35 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         close(Duration.ofMillis(Long.MAX_VALUE));
     }
 
-    /// Waits for so long until everything is written; what is not then has failed. In a callback, which must
-    /// not block, it does not wait.
+    /// Waits for so long until everything is written, and a transaction that is open is aborted; what is not then has
+    /// failed. In a callback, which must not block, it does not wait.
     @Override
     public void close(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("The timeout cannot be negative.");
-        engine.close(timeout);
-        interceptors.close();
-        keySerializer.close();
-        valueSerializer.close();
-        if (partitioner != null) partitioner.close();
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("close() waits for no time or more, not for " + timeout);
+        }
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
+        telemetry.close();
+        if (!engine.close(TimeUnit.MILLISECONDS.convert(timeout))) return;
+        Exception first = closeParts();
+        if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
+            throw new InterruptException("close() was interrupted; what was not written by then has failed");
+        }
+        if (first != null) throw new KafkaException("The producer is closed, but a plug-in of it failed to", first);
+    }
+
+    /// @return what the first one threw that failed; null if none did
+    private Exception closeParts() {
+        Exception first = null;
+        while (!parts.isEmpty()) {
+            AutoCloseable part = parts.pop();
+            try {
+                part.close();
+            } catch (Exception e) {
+                LOG.warn("{} failed when it was closed", part.getClass().getName(), e);
+                if (first == null) first = e;
+            }
+        }
+        return first;
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
@@ -16,6 +17,7 @@ import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ProducerFencedException;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -23,6 +25,8 @@ import moldau.client.consumer.OffsetAndMetadata;
 /// A producer for tests, which sends nothing and remembers what it was given. It completes records at once, or one by
 /// one as the test says.
 public class MockProducer<K, V> implements Producer<K, V> {
+    private static final String FENCED = "The test has fenced this mock";
+
     public RuntimeException initTransactionException;
     public RuntimeException beginTransactionException;
     public RuntimeException sendOffsetsToTransactionException;
@@ -45,7 +49,9 @@ public class MockProducer<K, V> implements Producer<K, V> {
     private final List<Map<String, Map<TopicPartition, OffsetAndMetadata>>> groupOffsets = new ArrayList<>();
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> uncommittedOffsets = new HashMap<>();
     private final Map<MetricName, Metric> metrics = new HashMap<>();
+    private final List<KafkaMetric> addedMetrics = new ArrayList<>();
     private Uuid clientInstanceId;
+    private boolean isTelemetryOff;
     private int timeouts;
     private boolean closed;
     private boolean fenced;
@@ -85,26 +91,24 @@ public class MockProducer<K, V> implements Producer<K, V> {
     }
 
     private void check(RuntimeException wanted) {
-        if (closed) throw new IllegalStateException("MockProducer is already closed.");
-        if (fenced) throw new ProducerFencedException("MockProducer is fenced.");
+        if (closed) throw new IllegalStateException("This mock was closed before");
+        if (fenced) throw new ProducerFencedException(FENCED);
         if (wanted != null) throw wanted;
     }
 
     private void checkInitialized() {
-        if (!initialized) throw new IllegalStateException("MockProducer hasn't been initialized for transactions.");
+        if (!initialized) throw new IllegalStateException("initTransactions() comes first");
     }
 
     private void checkInFlight() {
         checkInitialized();
-        if (!inFlight) throw new IllegalStateException("There is no open transaction.");
+        if (!inFlight) throw new IllegalStateException("beginTransaction() comes first");
     }
 
     @Override
     public synchronized void initTransactions() {
         check(initTransactionException);
-        if (initialized) {
-            throw new IllegalStateException("MockProducer has already been initialized for transactions.");
-        }
+        if (initialized) throw new IllegalStateException("initTransactions() comes once only");
         initialized = true;
         inFlight = false;
         committed = false;
@@ -116,7 +120,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     public synchronized void beginTransaction() {
         check(beginTransactionException);
         checkInitialized();
-        if (inFlight) throw new IllegalStateException("Transaction already started");
+        if (inFlight) throw new IllegalStateException("Commit or abort the transaction before this one");
         inFlight = true;
         committed = false;
         aborted = false;
@@ -126,7 +130,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     @Override
     public synchronized void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
-        if (groupMetadata == null) throw new IllegalArgumentException("Consumer group metadata could not be null");
+        Objects.requireNonNull(groupMetadata, "Offsets need what groupMetadata() of their consumer gives");
         check(sendOffsetsToTransactionException);
         checkInFlight();
         if (offsets.isEmpty()) return;
@@ -166,14 +170,15 @@ public class MockProducer<K, V> implements Producer<K, V> {
 
     @Override
     public synchronized Future<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
-        if (fenced) throw new KafkaException("MockProducer is fenced.", new ProducerFencedException("Fenced"));
+        if (fenced) throw new KafkaException(FENCED, new ProducerFencedException(FENCED));
         check(sendException);
         byte[] key = keySerializer == null ? null
                 : keySerializer.serialize(record.topic(), record.headers(), record.key());
         byte[] value = valueSerializer == null ? null
                 : valueSerializer.serialize(record.topic(), record.headers(), record.value());
         var partition = new TopicPartition(record.topic(), partition(record, key, value));
-        var pending = new Pending(partition, callback, null, record.headers(), 0, 0);
+        var pending = new Pending(record.topic(), partition.partition(), callback, null, record.headers());
+        pending.sized(0, 0);
         long offset = offsets.merge(partition, 1L, Long::sum) - 1;
         (inFlight ? uncommitted : sent).add(record);
         var one = new Open(pending, partition, offset);
@@ -189,8 +194,8 @@ public class MockProducer<K, V> implements Producer<K, V> {
                     : partitioner.partition(record.topic(), record.key(), key, record.value(), value, cluster);
         }
         if (count > 0 && record.partition() >= count) {
-            throw new IllegalArgumentException("Invalid partition given with record: " + record.partition()
-                    + " is not in the range [0..." + count + "].");
+            throw new IllegalArgumentException("Topic " + record.topic() + " has " + count + " partitions, so none "
+                    + record.partition());
         }
         return record.partition();
     }
@@ -209,7 +214,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     }
 
     public void disableTelemetry() {
-        clientInstanceId = null;
+        isTelemetryOff = true;
     }
 
     /// @param injectTimeoutExceptionCounter how often [#clientInstanceId] is to fail first; -1 for ever
@@ -223,7 +228,8 @@ public class MockProducer<K, V> implements Producer<K, V> {
 
     @Override
     public Uuid clientInstanceId(Duration timeout) {
-        if (clientInstanceId == null) throw new IllegalStateException();
+        if (isTelemetryOff) throw new IllegalStateException("The test has called disableTelemetry()");
+        if (clientInstanceId == null) throw new UnsupportedOperationException("Call setClientInstanceId() first");
         if (timeouts == 0) return clientInstanceId;
         if (timeouts > 0) timeouts--;
         throw new TimeoutException();
@@ -236,6 +242,21 @@ public class MockProducer<K, V> implements Producer<K, V> {
 
     public void setMockMetrics(MetricName name, Metric metric) {
         metrics.put(name, metric);
+    }
+
+    @Override
+    public synchronized void registerMetricForSubscription(KafkaMetric metric) {
+        addedMetrics.add(metric);
+    }
+
+    @Override
+    public synchronized void unregisterMetricFromSubscription(KafkaMetric metric) {
+        addedMetrics.remove(metric);
+    }
+
+    /// What is registered for subscription.
+    public synchronized List<KafkaMetric> addedMetrics() {
+        return List.copyOf(addedMetrics);
     }
 
     @Override

@@ -19,12 +19,13 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private static final int WRITTEN = 1;
     private static final int FAILED = 2;
 
-    private final TopicPartition wanted;
+    private final String topic;
+    private final int wanted;
     private final Callback callback;
     private final Interceptors<?, ?> interceptors;
     private final Headers headers;
-    private final int keySize;
-    private final int valueSize;
+    private int keySize = -1;
+    private int valueSize = -1;
     private TopicPartition partition;
     private long offset = -1;
     private long timestampMs = -1;
@@ -33,15 +34,19 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private volatile int state = OPEN;
     private volatile boolean isAwaited;
 
-    /// @param wanted where it is meant to go, for those who hear that it did not
+    /// @param wanted the partition that it is meant for, for those who hear that it did not
     /// @param callback null for none
     /// @param interceptors null for none
-    Pending(TopicPartition wanted, Callback callback, Interceptors<?, ?> interceptors, Headers headers,
-            int keySize, int valueSize) {
+    Pending(String topic, int wanted, Callback callback, Interceptors<?, ?> interceptors, Headers headers) {
+        this.topic = topic;
         this.wanted = wanted;
         this.callback = callback;
         this.interceptors = interceptors;
         this.headers = headers;
+    }
+
+    /// @param keySize -1 for no key, and so for the value
+    void sized(int keySize, int valueSize) {
         this.keySize = keySize;
         this.valueSize = valueSize;
     }
@@ -61,9 +66,20 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     /// @param why as the program is to see it
     void failed(RuntimeException why) {
-        this.partition = wanted;
-        this.why = why;
+        note(why);
         tell(FAILED);
+    }
+
+    /// `send` throws, so the callback is not called; but interceptors have seen the record, and hear of its end.
+    void thrown(RuntimeException why) {
+        note(why);
+        if (interceptors != null) interceptors.told(metadata(), why, headers);
+    }
+
+    private void note(RuntimeException failure) {
+        partition = new TopicPartition(topic, wanted);
+        why = failure;
+        sized(-1, -1);
     }
 
     /// Callbacks come before those who wait, as a program that got the future's result may end.
@@ -71,7 +87,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         try {
             if (interceptors != null) interceptors.told(metadata(), why, headers);
             if (callback != null) callback.onCompletion(metadata(), why);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             // It is nobody's business but the program's: the records behind this one have callbacks, too.
             LOG.error("The callback of a record for {} failed", partition, e);
         } finally {
@@ -100,7 +116,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         long timeoutNanos = unit.toNanos(timeout);
         if (state == OPEN && timeoutNanos > 0) await(timeoutNanos);
         if (state == OPEN) {
-            throw new TimeoutException("Timeout after waiting for " + unit.toMillis(timeout) + " ms.");
+            throw new TimeoutException("A record for topic " + topic + " has no answer after " + unit.toMillis(timeout)
+                    + " ms; it is still being sent");
         }
         return result();
     }

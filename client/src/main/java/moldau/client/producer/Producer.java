@@ -11,6 +11,7 @@ import moldau.client.common.MetricName;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ProducerFencedException;
+import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 
@@ -37,6 +38,13 @@ public interface Producer<K, V> extends Closeable {
     List<PartitionInfo> partitionsFor(String topic);
 
     Map<MetricName, ? extends Metric> metrics();
+
+    /// Offers a metric of the program's to brokers that ask for it. A producer that pushes no metrics does nothing.
+    default void registerMetricForSubscription(KafkaMetric metric) {
+    }
+
+    default void unregisterMetricFromSubscription(KafkaMetric metric) {
+    }
 
     Uuid clientInstanceId(Duration timeout);
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import moldau.client.Event;
 import moldau.client.Receipt;
@@ -15,7 +16,7 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 
 /// What a producer has been given and has not finished with: records gather in the batches of their
-/// partitions' lanes. Guarded by the lock of [BatchSender], which takes whole batches out.
+/// partitions' lanes. Its monitor is the one lock of a producer; it is notified when there may be room.
 final class Accumulator {
     private static final int BUILDERS_KEPT_MAX = 64;
 
@@ -25,7 +26,14 @@ final class Accumulator {
     private final Map<String, Map<Integer, BatchQueue>> lanes = new HashMap<>();
     private final LinkedHashSet<ProducerBatch> alive = new LinkedHashSet<>();
     private final ArrayDeque<BatchBuilder> builders = new ArrayDeque<>();
+    /// Batches that are over, in the order in which their receipts are to hear of it.
+    private List<BatchOutcome> finished = new ArrayList<>();
+    /// When the last of them has been told of, and so all.
+    private CompletableFuture<Void> lastTold = CompletableFuture.completedFuture(null);
     private long bytesHeld;
+    private int flushing;
+    private boolean isHurried;
+    private boolean isClosed;
 
     Accumulator(SendLimits limits, Partitioning partitioning, LongSupplier nowNanos) {
         this.nowNanos = nowNanos;
@@ -38,9 +46,22 @@ final class Accumulator {
         return lanes.entrySet();
     }
 
-    /// Batches that are neither written nor given up, the oldest first.
-    List<ProducerBatch> alive() {
-        return new ArrayList<>(alive);
+    /// Of the batches that are neither written nor given up.
+    ProducerBatch oldest() {
+        return alive.getFirst();
+    }
+
+    /// When the receipts of all records that have been added so far have heard of them. A batch that is over may not
+    /// have been told of yet.
+    CompletableFuture<Void> allTold() {
+        var all = new ArrayList<CompletableFuture<Void>>(alive.size() + 1);
+        for (ProducerBatch each : alive) all.add(each.done);
+        all.add(lastTold);
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+    }
+
+    long bytesHeld() {
+        return bytesHeld;
     }
 
     boolean isEmpty() {
@@ -78,9 +99,29 @@ final class Accumulator {
         return bytesHeld > 0 && bytesHeld + size > limits.bufferBytes();
     }
 
-    /// Whether to send what there is rather than wait for more.
-    boolean isPressed() {
-        return bytesHeld > limits.bufferBytes() / 2;
+    /// Nobody gains if the batches that are there wait to be filled.
+    void hurry() {
+        isHurried = true;
+    }
+
+    void flushBegins() {
+        flushing++;
+    }
+
+    void flushEnds() {
+        assert flushing > 0;
+        flushing--;
+    }
+
+    boolean isFlushing() {
+        return flushing > 0;
+    }
+
+    /// Whether to send what there is rather than wait for more. A [#hurry] counts once.
+    boolean takeHurry() {
+        boolean was = isHurried;
+        isHurried = false;
+        return was || flushing > 0 || bytesHeld > limits.bufferBytes() / 2;
     }
 
     private BatchQueue lane(Event event, Leaders.Topic topic, int size) {
@@ -104,7 +145,9 @@ final class Accumulator {
     }
 
     /// @param size of the record with the header of a batch, at most
-    Added add(Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt) {
+    /// @param turn of its transaction
+    Added add(Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt, long turn) {
+        assert !isClosed : "a record after the close";
         BatchQueue lane = lane(event, topic, size);
         int recordSize = size - Batch.HEADER_SIZE;
         boolean isFull = lane.filling != null
@@ -113,9 +156,12 @@ final class Accumulator {
         boolean opens = lane.filling == null;
         if (opens) {
             lane.filling = new ProducerBatch(lane, builder(), nowNanos.getAsLong());
+            lane.filling.turn = turn;
             alive.add(lane.filling);
         }
         ProducerBatch batch = lane.filling;
+        assert batch.turn == turn : "records of two transactions in a batch of " + lane;
+        batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
         batch.append(event, timestampMs, receipt);
         batch.bytesHeld += size;
         bytesHeld += size;
@@ -141,38 +187,52 @@ final class Accumulator {
         batch.lane.again(first);
     }
 
-    /// A batch is written, or given up.
-    void forget(ProducerBatch batch) {
+    /// A batch that is in no queue any more is written, or given up.
+    void finish(BatchOutcome outcome) {
+        ProducerBatch batch = outcome.batch();
+        boolean wasAlive = alive.remove(batch);
+        assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
-        alive.remove(batch);
+        assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
+        if (batch.tries == 0) keep(batch.takeBuilder());
+        finished.add(outcome);
+        lastTold = batch.done;
+        notifyAll();
     }
 
-    /// Gives everything up.
-    ///
-    /// @return what was alive
-    List<ProducerBatch> clear() {
-        List<ProducerBatch> all = alive();
-        alive.clear();
-        bytesHeld = 0;
+    /// Gives everything up, also what is under way.
+    void failAll(RuntimeException why) {
         for (var ofTopic : lanes.values()) {
             for (BatchQueue lane : ofTopic.values()) {
                 lane.filling = null;
                 lane.ready.clear();
             }
         }
-        return all;
+        for (ProducerBatch each : List.copyOf(alive)) finish(BatchOutcome.failed(each, why));
     }
 
-    /// Takes back a builder whose batch is built, for another.
-    ///
-    /// @return whether it is kept; else it is the caller's to close
-    boolean keep(BatchBuilder builder) {
-        if (builders.size() >= BUILDERS_KEPT_MAX) return false;
-        builders.addLast(builder);
-        return true;
+    /// The batches that are over: the caller tells their receipts, in this order and without the lock.
+    List<BatchOutcome> takeFinished() {
+        if (finished.isEmpty()) return List.of();
+        List<BatchOutcome> taken = finished;
+        finished = new ArrayList<>();
+        return taken;
     }
 
-    void closeBuilders() {
+    /// Takes back a builder that its batch needs no more, for another.
+    void keep(BatchBuilder builder) {
+        if (isClosed || builders.size() >= BUILDERS_KEPT_MAX) builder.close();
+        else builders.addLast(builder);
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /// Gives everything up, and takes nothing more.
+    void close(RuntimeException why) {
+        isClosed = true;
+        failAll(why);
         while (!builders.isEmpty()) builders.pollLast().close();
     }
 }

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import moldau.client.TopicPartition;
 
-/// The way to one partition: batches in the order they will have there. Guarded by the lock of
-/// [BatchSender].
+/// The way to one partition: batches in the order they will have there. Guarded by the
+/// [Accumulator]'s monitor.
 ///
 /// ```
 ///   append -> filling -> ready -> under way -> done
@@ -53,6 +53,7 @@ final class BatchQueue {
     /// Takes no more records into the batch that is being filled.
     void seal() {
         if (filling == null) return;
+        assert filling.tries == 0 : "a batch of " + this + " left while it was being filled";
         ready.addLast(filling);
         filling = null;
     }
@@ -74,6 +75,7 @@ final class BatchQueue {
 
     /// Puts back a batch that failed for now, before all that come after it.
     void again(ProducerBatch batch) {
+        assert batch.lane == this : batch.lane + " in the queue of " + this;
         var after = new ArrayDeque<ProducerBatch>();
         while (!ready.isEmpty() && goesBefore(ready.peekFirst(), batch)) after.addLast(ready.pollFirst());
         ready.addFirst(batch);

@@ -6,8 +6,8 @@ import moldau.client.Sent;
 import moldau.client.TopicPartition;
 
 /// A receipt that completes a future.
-record FutureReceipt(CompletableFuture<Sent> sent) implements Receipt {
-    FutureReceipt() {
+public record FutureReceipt(CompletableFuture<Sent> sent) implements Receipt {
+    public FutureReceipt() {
         this(new CompletableFuture<>());
     }
 

@@ -12,8 +12,8 @@ import moldau.client.net.Leaders;
 
 /// Which partition a record goes to that names none: its key decides, as with every Kafka client.
 /// Records without a key fill a batch of one partition and then go on to another (KIP-480), rather to
-/// one that takes them fast (KIP-794). Guarded by the lock of [BatchSender].
-public final class Partitioning {
+/// one that takes them fast (KIP-794). Guarded by the [Accumulator]'s monitor.
+final class Partitioning {
     private static final String IN_TURNS = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 
     private final boolean inTurns;
@@ -44,7 +44,7 @@ public final class Partitioning {
     }
 
     /// @throws IllegalArgumentException if the settings ask for a class that is not there
-    public static void check(Settings settings) {
+    static void check(Settings settings) {
         String wanted = settings.text(ProducerSettings.PARTITIONER_CLASS).orElse(IN_TURNS);
         if (wanted.equals(IN_TURNS)) return;
         throw new IllegalArgumentException("partitioner.class " + wanted + " cannot be loaded by this client,"

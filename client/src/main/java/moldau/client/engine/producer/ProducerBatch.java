@@ -12,10 +12,14 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Sequence;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One batch on its way to one partition: filled, built, sent, perhaps sent again. It owns its
-/// bytes until it is answered or given up (B13). Guarded by the lock of [BatchSender].
+/// bytes until it is answered or given up (B13). Guarded by the [Accumulator]'s monitor.
 final class ProducerBatch {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerBatch.class);
+
     final BatchQueue lane;
     final long bornNanos;
     final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -26,6 +30,9 @@ final class ProducerBatch {
     private long[] timestamps = new long[16];
     /// Bytes it takes of `buffer.memory`.
     long bytesHeld;
+    int recordBytesMax;
+    /// Of the transaction that its records belong to.
+    long turn;
     int sequence = Batch.NO_SEQUENCE;
     int tries;
     /// It was sent under its number, and nobody said that it was not written: under another number
@@ -64,8 +71,12 @@ final class ProducerBatch {
         }
         first.bytesHeld = bytesHeld * first.count() / count();
         second.bytesHeld = bytesHeld - first.bytesHeld;
-        first.tries = tries;
-        second.tries = tries;
+        assert first.count() + second.count() == count() : "records were lost in a split";
+        for (ProducerBatch half : List.of(first, second)) {
+            half.tries = tries;
+            half.turn = turn;
+            half.recordBytesMax = Math.min(recordBytesMax, half.plainSize());
+        }
         if (hasSequence()) {
             first.sequence = sequence;
             second.sequence = Sequence.plus(sequence, first.count());
@@ -85,7 +96,7 @@ final class ProducerBatch {
 
     /// Bytes of the batch before compression.
     int plainSize() {
-        return builder.plainSize();
+        return builder == null ? builtPlainSize : builder.plainSize();
     }
 
     boolean hasSequence() {
@@ -98,8 +109,14 @@ final class ProducerBatch {
 
     /// @return the builder, for another batch
     BatchBuilder build(Head head) {
+        assert count() > 0 : "an empty batch for " + lane;
         builtPlainSize = builder.plainSize();
         built = builder.build(head);
+        return takeBuilder();
+    }
+
+    /// For a batch that is built, or never will be.
+    BatchBuilder takeBuilder() {
         BatchBuilder free = builder;
         builder = null;
         return free;
@@ -120,15 +137,33 @@ final class ProducerBatch {
     /// @param baseOffset -1 if unknown
     /// @param appendTimeMs -1 if records keep their times
     void succeed(long baseOffset, long appendTimeMs) {
+        assert !done.isDone() : "a batch of " + lane + " is told of twice";
         for (int i = 0; i < records.size(); i++) {
-            records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
-                    appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
+            try {
+                records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
+                        appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
+            } catch (Throwable thrown) {
+                passOver(thrown);
+            }
         }
         done.complete(null);
     }
 
     void fail(RuntimeException why) {
-        for (int i = 0; i < records.size(); i++) records.get(i).refused(why);
+        assert !done.isDone() : "a batch of " + lane + " is told of twice";
+        for (Receipt each : records) {
+            try {
+                each.refused(why);
+            } catch (Throwable thrown) {
+                passOver(thrown);
+            }
+        }
         done.complete(null);
+    }
+
+    /// What a callback throws, an `Error` too, is the program's business: the records behind it have callbacks as
+    /// well, and somebody may wait for them.
+    private void passOver(Throwable thrown) {
+        LOG.error("The callback of a record for {} failed", lane, thrown);
     }
 }

@@ -5,7 +5,7 @@ import moldau.wire.batch.Head;
 import moldau.wire.batch.Sequence;
 
 /// What a producer is to brokers: an id and an epoch, by which they know a batch that comes twice
-/// (KIP-98). Guarded by the lock of [BatchSender], which asks for it.
+/// (KIP-98). Guarded by the [Accumulator]'s monitor.
 final class ProducerIdentity {
     private long id = Batch.NO_PRODUCER_ID;
     private short epoch = Batch.NO_PRODUCER_EPOCH;

@@ -59,6 +59,10 @@ final class TopicsInUse {
         return new ArrayList<>(usedMs.keySet());
     }
 
+    synchronized boolean isClosed() {
+        return isClosed;
+    }
+
     synchronized void close() {
         isClosed = true;
     }

@@ -1,0 +1,68 @@
+package moldau.client.engine.producer;
+
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+
+/// What follows from a broker's answer for one batch: it is over, or goes again, whole or in halves. Guarded by the
+/// [Accumulator]'s monitor.
+final class BatchSettlement {
+    private final Links links;
+    private final SendLimits limits;
+    private final Accumulator gathered;
+    private final ProducerIdentity identity;
+    private final SendObserver observer;
+
+    BatchSettlement(Links links, SendLimits limits, Accumulator gathered, ProducerIdentity identity,
+            SendObserver observer) {
+        this.links = links;
+        this.limits = limits;
+        this.gathered = gathered;
+        this.identity = identity;
+        this.observer = observer;
+    }
+
+    /// @return whether it is over; else the batch waits to be sent again
+    boolean settle(BatchOutcome outcome) {
+        ProducerBatch batch = outcome.batch();
+        if (outcome.failure() == null) {
+            batch.lane.isBegun |= batch.hasSequence();
+            return true;
+        }
+        if (isTooLarge(outcome.error()) && batch.count() > 1) {
+            gathered.split(batch);
+            observer.split();
+            return false;
+        }
+        boolean isOutOfOrder = outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                || outcome.error() == Errors.UNKNOWN_PRODUCER_ID;
+        boolean again = isOutOfOrder ? mayFindItsPlace(outcome) : Errors.retriable(outcome.error());
+        batch.failure = outcome.failure();
+        long nowNanos = links.nowNanos();
+        boolean isLate = batch.bornNanos + limits.deliveryNanos() - nowNanos <= 0;
+        if (!again || isLate || batch.tries > limits.retries()) return true;
+        batch.notBeforeNanos = nowNanos + links.patience().retry().nanos(batch.tries, links.random());
+        batch.lane.again(batch);
+        observer.retried(batch.lane.topic(), batch.count());
+        return false;
+    }
+
+    /// Behind another batch that failed, one that is out of order only has to wait for that. Else a number is lost.
+    private boolean mayFindItsPlace(BatchOutcome outcome) {
+        ProducerBatch batch = outcome.batch();
+        boolean first = batch.lane.ready.isEmpty() || batch.lane.ready.peekFirst().tries == 0;
+        boolean loses = first && batch.lane.underWay == 0;
+        // An earlier try may have written it: a broker that started anew knows a producer's last batch
+        // alone, and takes older ones for out of order. With a new number it would be there twice.
+        boolean mayBeThere = batch.tries > 1 && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+        if (!mayBeThere) batch.isUncertain = false;
+        if (loses && !mayBeThere) identity.lose();
+        // A number that was lost cannot be made good within a transaction.
+        return limits.idempotent() && !(loses && mayBeThere)
+                && (limits.transactionalId() == null || !identity.isLost());
+    }
+
+    /// The topic or its segments take less than `batch.size`: nothing of the batch was written.
+    private static boolean isTooLarge(short error) {
+        return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
+    }
+}

@@ -1,0 +1,314 @@
+package moldau.client.engine.producer;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import moldau.base.World;
+import moldau.base.settings.Settings;
+import moldau.client.Event;
+import moldau.client.Receipt;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Leaders;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.batch.BatchBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A producer as its two faces see it: the side of the program's threads, which hand records in and wait for room, for
+/// a flush, for the end. The loop's side is [BatchSender].
+///
+/// A face first has each record [admitted][#admit]. Then it is [appended][#append], or else the face says that it has
+/// [#failed] or was [#withdrawn], before the program hears of that.
+public final class ProducerEngine {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerEngine.class);
+
+    /// Whose ways are kept where the two differ.
+    public enum Face {
+        /// A transaction begins with its first record. What is not there is told at once.
+        PLAIN,
+        /// A transaction is begun by a call. Brokers and partitions are waited for.
+        KAFKA
+    }
+
+    private final Face face;
+    private final Links links;
+    private final Leaders leaders;
+    private final SendLimits limits;
+    private final SendObserver observer;
+    private final TopicsInUse inUse;
+    private final TopicLookup topics;
+    private final Accumulator gathered;
+    private final BatchSender sender;
+    /// Null without a `transactional.id`.
+    private final TransactionMachine machine;
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+    private int waitingForRoom;
+
+    private ProducerEngine(Face face, Links links, Settings settings, SendLimits limits, SendObserver observer) {
+        this.face = face;
+        this.links = links;
+        this.limits = limits;
+        this.observer = observer;
+        this.leaders = new Leaders(links, true);
+        this.inUse = new TopicsInUse(links, leaders, settings);
+        this.topics = new TopicLookup(links, leaders, inUse, limits.blockMs(), face == Face.KAFKA, observer);
+        this.gathered = new Accumulator(limits, new Partitioning(settings, links.random(), links::nowNanos),
+                links::nowNanos);
+        this.machine = limits.transactionalId() == null ? null
+                : new TransactionMachine(limits.transactionalId(), face == Face.PLAIN);
+        this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
+    }
+
+    /// @param lent a world whose first loop is the producer's; null for one of its own
+    /// @throws IllegalArgumentException if settings contradict each other, or ask for what is not there
+    public static ProducerEngine open(Face face, World lent, Settings settings, SendObserver observer) {
+        Partitioning.check(settings);
+        SendLimits limits = SendLimits.of(settings, face);
+        return new ProducerEngine(face, Links.of(lent, settings, limits.blockMs()), settings, limits, observer);
+    }
+
+    public TopicLookup topics() {
+        return topics;
+    }
+
+    public Leaders leaders() {
+        return leaders;
+    }
+
+    public Links links() {
+        return links;
+    }
+
+    /// @throws IllegalStateException if this producer has none, or is closed
+    public TransactionDriver transactions() {
+        if (machine == null) throw new IllegalStateException("This producer has no transactions: set transactional.id");
+        checkOpen();
+        return sender.transactions;
+    }
+
+    private void checkOpen() {
+        if (isClosing.get()) throw new IllegalStateException("the producer is closed");
+    }
+
+    public boolean isClosed() {
+        return isClosing.get();
+    }
+
+    /// A record is on its way in: no transaction commits until it is known what became of it.
+    ///
+    /// @return the turn of its transaction, for what is said of it later
+    /// @throws TransactionFailure if the transaction has failed
+    /// @throws IllegalStateException if it is not the time for records
+    public long admit() {
+        checkOpen();
+        return machine == null ? 0 : sender.transactions.admit(face == Face.PLAIN);
+    }
+
+    /// A record is not appended, and the program will hear of that by its future or callback only.
+    ///
+    /// @param turn below 0 if it was not even admitted
+    public void failed(long turn, RuntimeException why) {
+        if (machine == null) return;
+        synchronized (gathered) {
+            machine.failed(turn, why);
+            sender.alarm.wake();
+        }
+    }
+
+    /// A record is not appended, and `send` will throw.
+    public void withdrawn(long turn) {
+        if (machine == null) return;
+        synchronized (gathered) {
+            machine.withdrawn(turn);
+            sender.alarm.wake();
+        }
+    }
+
+    /// Copies a record into a batch; then `receipt` will hear of it, and otherwise not. Blocks up to `max.block.ms` in
+    /// all, for what must be known of the topic and while `buffer.memory` is full.
+    ///
+    /// @return false if there was no room in time: see [#noRoom]
+    /// @throws RuntimeException [Refused], [Unreachable] or [TransactionFailure]
+    public boolean append(long turn, Event event, Receipt receipt) {
+        long size = BatchBuilder.sizeMaxOf(event.key(), event.value(), event.headers());
+        checkSize(event.topic(), size);
+        long leftMs = limits.blockMs();
+        Leaders.Topic topic = topics.known(event.topic(), event.partition());
+        if (topic == null) {
+            long beganMs = links.nowMs();
+            topic = topics.await(event.topic(), event.partition());
+            leftMs -= links.nowMs() - beganMs;
+        }
+        long timestampMs = event.timestampMs() == Event.NOW ? links.wallMs() : event.timestampMs();
+        synchronized (gathered) {
+            checkWanted(turn);
+            if (gathered.isFullFor(size) && !awaitRoom(turn, size, leftMs)) return false;
+            var added = gathered.add(event, topic, timestampMs, (int) size, receipt, turn);
+            if (added != Accumulator.Added.JOINS) {
+                inUse.use(event.topic());
+                boolean mayWait = added == Accumulator.Added.OPENS && !gathered.isFlushing()
+                        && sender.alarm.ringsWithin(limits.lingerNanos(), links.nowNanos());
+                if (!mayWait) sender.alarm.wake();
+            }
+        }
+        return true;
+    }
+
+    private void checkSize(String topic, long size) {
+        if (size > limits.requestBytes()) throw tooLarge(topic, size, "max.request.size", limits.requestBytes());
+        if (size > limits.bufferBytes() && face == Face.KAFKA) {
+            throw tooLarge(topic, size, "buffer.memory", limits.bufferBytes());
+        }
+    }
+
+    private static Refused tooLarge(String topic, long size, String setting, long limit) {
+        return new Refused(Errors.MESSAGE_TOO_LARGE, "topic " + topic,
+                "a record of " + size + " bytes is larger than " + setting + ", " + limit);
+    }
+
+    private void checkWanted(long turn) {
+        if (gathered.isClosed()) throw new Unreachable("the producer was closed before it took this record");
+        if (machine != null) machine.checkWanted(turn);
+    }
+
+    private boolean awaitRoom(long turn, long size, long timeoutMs) {
+        // Only the loop makes room: in a callback it would wait for itself.
+        if (isInCallback()) return false;
+        long beganNanos = links.nowNanos();
+        waitingForRoom++;
+        try {
+            while (gathered.isFullFor(size)) {
+                long leftMs = timeoutMs - (links.nowNanos() - beganNanos) / 1_000_000;
+                if (leftMs <= 0) return false;
+                gathered.hurry();
+                sender.alarm.wake();
+                gathered.wait(leftMs);
+                checkWanted(turn);
+            }
+            return true;
+        } catch (InterruptedException e) {
+            throw Unreachable.interrupted();
+        } finally {
+            waitingForRoom--;
+            observer.waitedForRoom(links.nowNanos() - beganNanos);
+        }
+    }
+
+    /// What to tell of a record that [#append] had no room for.
+    public String noRoom() {
+        return "no room for a record within " + (isInCallback() ? "a callback, which cannot wait"
+                : limits.blockMs() + " ms") + ": buffer.memory of " + limits.bufferBytes() + " bytes is full";
+    }
+
+    public boolean isInCallback() {
+        return links.loop().isCurrent();
+    }
+
+    /// Why the records that have waited longest are not written yet; empty if none wait.
+    public String waitingFor() {
+        synchronized (gathered) {
+            return gathered.isEmpty() ? "" : sender.reason(gathered.oldest());
+        }
+    }
+
+    /// How busy a producer is at one moment.
+    public record Load(long bytesHeld, int waitingThreads, int requestsUnderWay) {}
+
+    public Load load() {
+        synchronized (gathered) {
+            return new Load(gathered.bytesHeld(), waitingForRoom, sender.requestsUnderWay());
+        }
+    }
+
+    /// Lets what is held leave now, rather than when it has waited for `linger.ms`.
+    public void sendNow() {
+        synchronized (gathered) {
+            if (gathered.isEmpty()) return;
+            gathered.hurry();
+            sender.alarm.wake();
+        }
+    }
+
+    /// As above, and nothing waits for `linger.ms` until that is done.
+    ///
+    /// @return when all that was appended before is written or has failed, and its receipts have heard so
+    public CompletableFuture<Void> flush() {
+        synchronized (gathered) {
+            CompletableFuture<Void> told = gathered.allTold();
+            if (gathered.isEmpty()) return told;
+            gathered.flushBegins();
+            sender.alarm.wake();
+            return told.thenRun(() -> {
+                synchronized (gathered) {
+                    gathered.flushEnds();
+                }
+            });
+        }
+    }
+
+    /// Flushes, ends a transaction that is open, and lets go. In a callback nothing is waited for.
+    ///
+    /// @param timeoutMs what takes longer is given up
+    /// @return false if it was closed before
+    public boolean close(long timeoutMs) {
+        if (isClosing.getAndSet(true)) return false;
+        if (isInCallback()) {
+            // Nothing leaves any more, but what has an answer by now is told in order, by the loop.
+            stop();
+            Thread.ofVirtual().start(this::letGo);
+            return true;
+        }
+        try {
+            if (timeoutMs > 0) drain(timeoutMs);
+        } finally {
+            stop();
+            // An interrupted thread could not wait for the loop to end.
+            boolean wasInterrupted = Thread.interrupted();
+            letGo();
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
+        return true;
+    }
+
+    private void drain(long timeoutMs) {
+        long beganMs = links.nowMs();
+        try {
+            flush().get(timeoutMs, TimeUnit.MILLISECONDS);
+            if (machine != null) sender.transactions.end(timeoutMs - (links.nowMs() - beganMs));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException late) {
+            LOG.warn("The producer is closed after {} ms, though not all is written: {}", timeoutMs, waitingFor());
+        } catch (ExecutionException | Unreachable | TransactionFailure e) {
+            LOG.warn("The producer is closed without having ended its transaction: {}", e.getMessage());
+        }
+    }
+
+    private void stop() {
+        var why = new Unreachable("the producer was closed before this was written");
+        inUse.close();
+        synchronized (gathered) {
+            if (machine != null) sender.transactions.close(why);
+            gathered.close(why);
+            sender.alarm.wake();
+        }
+    }
+
+    private void letGo() {
+        try {
+            links.close();
+        } finally {
+            // Whatever the loop did not get to.
+            List<BatchOutcome> finished;
+            synchronized (gathered) {
+                finished = gathered.takeFinished();
+            }
+            sender.tell(finished);
+        }
+    }
+}

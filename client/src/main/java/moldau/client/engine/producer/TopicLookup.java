@@ -1,0 +1,124 @@
+package moldau.client.engine.producer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import moldau.client.ClusterView;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.common.Cluster;
+import moldau.client.net.Leaders;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+
+/// What a producer has to know of a topic before it takes a record for it. Blocks the caller up to `max.block.ms`, and
+/// then throws [Refused] or [Unreachable].
+public final class TopicLookup {
+    private final Links links;
+    private final Leaders leaders;
+    private final TopicsInUse inUse;
+    private final long blockMs;
+    /// Whether brokers that are not there yet, and partitions, are waited for, as Kafka's producer does.
+    private final boolean isPatient;
+    private final SendObserver observer;
+    private final Map<String, Seen> clusters = new ConcurrentHashMap<>();
+
+    private record Seen(Leaders.Topic topic, Cluster cluster) {}
+
+    TopicLookup(Links links, Leaders leaders, TopicsInUse inUse, long blockMs, boolean isPatient,
+            SendObserver observer) {
+        this.links = links;
+        this.leaders = leaders;
+        this.inUse = inUse;
+        this.blockMs = blockMs;
+        this.isPatient = isPatient;
+        this.observer = observer;
+    }
+
+    /// Does not block.
+    ///
+    /// @param partition that it must have; below 0 for any
+    /// @return null if it would have to be asked for
+    public Leaders.Topic known(String name, int partition) {
+        Leaders.Topic known = leaders.topic(name);
+        return known != null && known.error() == Errors.NONE && known.partitions() > Math.max(partition, 0)
+                ? known : null;
+    }
+
+    /// @param partition as above
+    public Leaders.Topic await(String name, int partition) {
+        Leaders.Topic known = known(name, partition);
+        if (known != null) return known;
+        long beganNanos = links.nowNanos();
+        try {
+            return ask(name, partition);
+        } finally {
+            observer.waitedForTopic(links.nowNanos() - beganNanos);
+        }
+    }
+
+    private Leaders.Topic ask(String name, int partition) {
+        long deadlineMs = links.nowMs() + Math.min(blockMs, Long.MAX_VALUE / 2);
+        RuntimeException why = null;
+        for (int tries = 1; ; tries++) {
+            try {
+                links.await(leaders.refresh(List.of(name)), deadlineMs);
+                Leaders.Topic known = known(name, partition);
+                if (known != null) {
+                    inUse.use(name);
+                    return known;
+                }
+                why = missing(name, partition);
+            } catch (Unreachable silent) {
+                if (!isPatient || silent.isInterruption()) throw silent;
+                // The last look is cut short by the deadline, and says less than the one before.
+                if (why == null || links.nowMs() < deadlineMs) why = silent;
+            }
+            long leftMs = deadlineMs - links.nowMs();
+            if (leftMs <= 0) throw why;
+            pause(Math.min(leftMs, links.patience().retry().ms(tries, links.random())));
+            if (inUse.isClosed()) throw new Unreachable("the producer was closed while it waited for topic " + name);
+            if (links.nowMs() >= deadlineMs) throw why;
+        }
+    }
+
+    /// @throws Refused if it is in vain to ask again
+    private Refused missing(String name, int partition) {
+        Leaders.Topic heard = leaders.topic(name);
+        if (heard != null && heard.error() == Errors.NONE && heard.partitions() > 0) {
+            var tooFew = new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, name + "-" + partition,
+                    "the topic has " + heard.partitions() + " partitions");
+            if (isPatient) return tooFew;
+            throw tooFew;
+        }
+        short error = heard == null || heard.error() == Errors.NONE ? Errors.UNKNOWN_TOPIC_OR_PARTITION : heard.error();
+        var refused = new Refused(error, "topic " + name, null);
+        if (Errors.retriable(error)) return refused;
+        throw refused;
+    }
+
+    private static void pause(long ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            throw Unreachable.interrupted();
+        }
+    }
+
+    /// Who leads and keeps the partitions of a topic, as of now.
+    public Cluster cluster(String topic) {
+        await(topic, -1);
+        return ClusterView.of(links.metadata(List.of(topic), false));
+    }
+
+    /// As above, asked for again only when something has changed.
+    public Cluster clusterKnown(String topic) {
+        Leaders.Topic now = await(topic, -1);
+        Seen seen = clusters.get(topic);
+        if (seen == null || seen.topic != now) {
+            seen = new Seen(now, cluster(topic));
+            clusters.put(topic, seen);
+        }
+        return seen.cluster;
+    }
+}

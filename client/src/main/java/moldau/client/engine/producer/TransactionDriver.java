@@ -1,0 +1,196 @@
+package moldau.client.engine.producer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.producer.TransactionEffect.Ask;
+import moldau.client.engine.producer.TransactionEffect.Call;
+import moldau.client.engine.producer.TransactionEffect.DropRecords;
+import moldau.client.engine.producer.TransactionEffect.Renumber;
+import moldau.client.engine.producer.TransactionEffect.Return;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+
+/// Runs a [TransactionMachine] in a producer: hands it the program's calls and has their threads wait, and carries out
+/// its effects on the loop. The machine is guarded by the [Accumulator]'s monitor.
+///
+/// Calls throw [TransactionFailure]; `IllegalStateException` at the wrong time; [Unreachable] after `max.block.ms`,
+/// and then what they began goes on.
+public final class TransactionDriver {
+    /// The markers of the transaction before are being written: they take no longer.
+    private static final long CONCURRENT_NANOS = 20_000_000;
+
+    final TransactionMachine machine;
+    private final Links links;
+    private final TransactionRequests requests;
+    private final Accumulator gathered;
+    private final ProducerIdentity identity;
+    private final SenderAlarm alarm;
+    private final long blockMs;
+    /// Results are kept as long as the machine or a thread holds their call, which may be repeated.
+    private final Map<Call, CompletableFuture<TransactionFailure>> results = new WeakHashMap<>();
+    /// Threads that wait for the beginning or the end of a transaction.
+    private int ending;
+    private boolean isClosed;
+    private volatile RuntimeException lastTrouble;
+    private int failures;
+
+    TransactionDriver(TransactionMachine machine, Links links, TransactionRequests requests, Accumulator gathered,
+            ProducerIdentity identity, SenderAlarm alarm, long blockMs) {
+        this.machine = machine;
+        this.links = links;
+        this.requests = requests;
+        this.gathered = gathered;
+        this.identity = identity;
+        this.alarm = alarm;
+        this.blockMs = blockMs;
+    }
+
+    public void init() {
+        call(machine::init, blockMs);
+    }
+
+    public void begin() {
+        synchronized (gathered) {
+            machine.begin();
+        }
+    }
+
+    public void sendOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        Map<TopicPartition, OffsetAndMetadata> kept = Map.copyOf(offsets);
+        call(() -> machine.sendOffsets(kept, group), blockMs);
+    }
+
+    public void commit() {
+        call(machine::commit, blockMs);
+    }
+
+    public void abort() {
+        call(machine::abort, blockMs);
+    }
+
+    /// @param waitsForNext whether to wait while another thread ends a transaction, and join the one after
+    long admit(boolean waitsForNext) {
+        synchronized (gathered) {
+            try {
+                while (waitsForNext && ending > 0 && !links.loop().isCurrent()) gathered.wait();
+            } catch (InterruptedException e) {
+                throw Unreachable.interrupted();
+            }
+            return machine.admit();
+        }
+    }
+
+    /// Leaves no transaction open, if that can be done in time: readers would wait for its time-out.
+    void end(long timeoutMs) {
+        call(machine::close, Math.min(timeoutMs, blockMs));
+    }
+
+    /// Nothing more is asked, and whoever still waits is let go. Under the lock.
+    void close(RuntimeException why) {
+        isClosed = true;
+        machine.stop(why);
+        results.values().forEach(each -> each.complete(new TransactionFailure(why, false, true)));
+    }
+
+    private void call(Supplier<Call> event, long timeoutMs) {
+        if (links.loop().isCurrent()) {
+            throw new IllegalStateException("A callback cannot wait for a transaction: it runs on the thread that"
+                    + " would do the work. Call this from a thread of the program's");
+        }
+        Call call;
+        CompletableFuture<TransactionFailure> result;
+        synchronized (gathered) {
+            if (isClosed) throw new IllegalStateException("the producer is closed");
+            call = event.get();
+            if (call == null) return;
+            result = resultOf(call);
+            if (call.kind != Call.Kind.OFFSETS) ending++;
+            if (call.kind == Call.Kind.COMMIT) gathered.hurry();
+            alarm.wake();
+        }
+        boolean isHeard = false;
+        try {
+            TransactionFailure failure = await(call, result, timeoutMs);
+            isHeard = true;
+            if (failure != null) throw failure;
+        } finally {
+            synchronized (gathered) {
+                if (isHeard) machine.heard(call);
+                if (call.kind != Call.Kind.OFFSETS) ending--;
+                gathered.notifyAll();
+            }
+        }
+    }
+
+    private CompletableFuture<TransactionFailure> resultOf(Call call) {
+        return results.computeIfAbsent(call, _ -> new CompletableFuture<>());
+    }
+
+    private TransactionFailure await(Call call, CompletableFuture<TransactionFailure> result, long timeoutMs) {
+        try {
+            return result.get(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            RuntimeException trouble = lastTrouble;
+            throw new Unreachable(call.kind + " has no result after " + timeoutMs + " ms (max.block.ms)"
+                    + (trouble == null ? "" : ": " + trouble.getMessage()) + "; it goes on, call it again");
+        } catch (InterruptedException e) {
+            throw Unreachable.interrupted();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /// Does at once what changes the producer's batches. On the loop, under the lock.
+    ///
+    /// @param afterwards gets what is to be done without the lock, when the records' fates have been told
+    void advance(List<Runnable> afterwards) {
+        for (TransactionEffect effect : machine.advance()) {
+            switch (effect) {
+                case DropRecords drop -> gathered.failAll(drop.why());
+                case Renumber next -> {
+                    assert gathered.isEmpty() : "records are left of the epoch before";
+                    gathered.forgetNumbers();
+                    identity.begin(next.producerId(), next.producerEpoch());
+                }
+                case Ask ask -> afterwards.add(() -> askInTime(ask));
+                case Return done -> {
+                    CompletableFuture<TransactionFailure> result = resultOf(done.call());
+                    afterwards.add(() -> result.complete(done.failure()));
+                }
+            }
+        }
+    }
+
+    private void askInTime(Ask ask) {
+        if (ask.after() == Errors.NONE) {
+            failures = 0;
+            ask(ask);
+            return;
+        }
+        long pauseNanos = ask.after() == Errors.CONCURRENT_TRANSACTIONS ? CONCURRENT_NANOS
+                : links.patience().retry().nanos(++failures, links.random());
+        links.loop().at(links.nowNanos() + pauseNanos, () -> ask(ask));
+    }
+
+    private void ask(Ask ask) {
+        requests.ask(ask).thenAccept(this::answered);
+    }
+
+    private void answered(CoordinatorAnswer answer) {
+        lastTrouble = answer.failure();
+        synchronized (gathered) {
+            machine.answered(answer);
+            alarm.wake();
+        }
+    }
+}

@@ -1,0 +1,416 @@
+package moldau.client.engine.producer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.common.errors.TransactionAbortedException;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.producer.TransactionEffect.AddGroup;
+import moldau.client.engine.producer.TransactionEffect.AddPartitions;
+import moldau.client.engine.producer.TransactionEffect.Ask;
+import moldau.client.engine.producer.TransactionEffect.Call;
+import moldau.client.engine.producer.TransactionEffect.CommitOffsets;
+import moldau.client.engine.producer.TransactionEffect.DropRecords;
+import moldau.client.engine.producer.TransactionEffect.End;
+import moldau.client.engine.producer.TransactionEffect.NextEpoch;
+import moldau.client.engine.producer.TransactionEffect.Question;
+import moldau.client.engine.producer.TransactionEffect.Renumber;
+import moldau.client.engine.producer.TransactionEffect.Return;
+import moldau.client.engine.producer.TransactionEffect.TakeOver;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+
+/// All that a producer knows of its transactions, and the only one who says whether a commit is possible. It does no
+/// I/O: calls of the program, fates of records and answers of coordinators come in, [#advance] gives effects out.
+///
+/// ```
+///   NEW -> INITIALIZING -> READY -> OPEN -> COMMITTING -> (RENEWING) -> READY
+///                                    |  \        |
+///                                    |   `-> ABORTABLE                  any -> FATAL
+///                                    v           |
+///                                 ABORTING <-----'  -> (RENEWING) -> READY
+/// ```
+///
+/// A record is counted from [#admit], before anything can go wrong with it, until exactly one of three events, and
+/// the coordinator is asked to commit only when none is left. Each event comes here before the program hears of it.
+///
+/// - [#written].
+/// - [#failed]: the program hears of it by a future or a callback, which it need not look at, so the transaction
+///   cannot commit. That is a record too large, an unknown topic, a full buffer, a late batch, a broker's refusal.
+/// - [#withdrawn]: `send` throws, as for what a serializer, a partitioner or an interceptor throws. The record never
+///   was in the transaction, and the program cannot miss that: it decides, as with Kafka's producer.
+///
+/// With `transaction.version` 2 each transaction has an epoch of its own (KIP-890): a partition takes part by being
+/// written to, and what comes late is refused. Below, the coordinator is told first what takes part (KIP-98), and a
+/// request that comes late would count for the next transaction: so where one may be about, the epoch is renewed.
+final class TransactionMachine {
+    private enum Stage { NEW, INITIALIZING, READY, OPEN, ABORTABLE, COMMITTING, ABORTING, RENEWING, FATAL }
+
+    private final String subject;
+    /// Whether a transaction begins with its first record, and [#init] may come again: the plain face's way.
+    private final boolean beginsItself;
+    private final List<TransactionEffect> effects = new ArrayList<>();
+    private Stage stage = Stage.NEW;
+    /// Why it is ABORTABLE or FATAL.
+    private RuntimeException failure;
+    /// The init, commit or abort whose result the program has not heard yet; until then it may only repeat it.
+    private Call unheard;
+    /// The same, while it has no result.
+    private Call running;
+
+    private long producerId = Batch.NO_PRODUCER_ID;
+    private short producerEpoch = Batch.NO_PRODUCER_EPOCH;
+    private boolean hasOwnEpoch;
+    /// Whether a request of this epoch may still be on its way, or a sequence number is lost.
+    private boolean isEpochSpoilt;
+
+    /// Numbers the transactions: news of an earlier one's records means nothing.
+    private long turn;
+    private int unsettled;
+    private final Set<TopicPartition> wanted = new LinkedHashSet<>();
+    private final Set<TopicPartition> partitions = new HashSet<>();
+    private final Set<String> groups = new HashSet<>();
+    private final ArrayDeque<CommitOffsets> offsets = new ArrayDeque<>();
+    /// Whether the coordinator may know of this transaction.
+    private boolean isAnnounced;
+    /// Whether it was asked to commit: no record may follow.
+    private boolean isSealed;
+
+    /// One question at a time, so that none overtakes another.
+    private Question asked;
+    private short lastError;
+
+    TransactionMachine(String transactionalId, boolean beginsItself) {
+        this.subject = "transactional id " + transactionalId;
+        this.beginsItself = beginsItself;
+    }
+
+    // What the program calls. A call at the wrong time throws IllegalStateException and changes nothing.
+
+    Call init() {
+        if (repeats(Call.Kind.INIT) && (running != null || !beginsItself)) return unheard;
+        if (!beginsItself) {
+            checkUsable(Call.Kind.INIT.toString());
+            if (stage != Stage.NEW) throw new IllegalStateException("initTransactions() comes once, first of all");
+        }
+        giveUp(aborted(), false);
+        finish(new TransactionFailure(aborted(), false, false));
+        return start(Call.Kind.INIT, Stage.INITIALIZING);
+    }
+
+    void begin() {
+        checkUsable("beginTransaction()");
+        if (stage != Stage.READY) {
+            throw new IllegalStateException(stage == Stage.NEW ? "initTransactions() comes before beginTransaction()"
+                    : "The transaction before is still open: commit or abort it before beginTransaction()");
+        }
+        stage = Stage.OPEN;
+    }
+
+    Call sendOffsets(Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
+        checkOpen(Call.Kind.OFFSETS.toString());
+        var call = new Call(Call.Kind.OFFSETS);
+        offsets.addLast(new CommitOffsets(call, next, group));
+        return call;
+    }
+
+    Call commit() {
+        if (repeats(Call.Kind.COMMIT)) return unheard;
+        checkOpen(Call.Kind.COMMIT.toString());
+        return start(Call.Kind.COMMIT, Stage.COMMITTING);
+    }
+
+    Call abort() {
+        if (repeats(Call.Kind.ABORT)) return unheard;
+        if (stage != Stage.ABORTABLE) checkOpen(Call.Kind.ABORT.toString());
+        giveUp(aborted(), false);
+        return start(Call.Kind.ABORT, Stage.ABORTING);
+    }
+
+    /// The producer is being closed: what is open is aborted, and what is being ended is ended.
+    ///
+    /// @return null if there is nothing to wait for
+    Call close() {
+        if (stage == Stage.OPEN || stage == Stage.ABORTABLE) {
+            unheard = null;
+            return abort();
+        }
+        return stage == Stage.COMMITTING || stage == Stage.ABORTING ? running : null;
+    }
+
+    /// The producer is closed, whatever is open.
+    void stop(RuntimeException why) {
+        fail(why, true);
+    }
+
+    /// The program has the result of a call. One that it stopped waiting for is not heard.
+    void heard(Call call) {
+        if (call == unheard) unheard = null;
+    }
+
+    private boolean repeats(Call.Kind kind) {
+        return unheard != null && unheard.kind == kind;
+    }
+
+    private Call start(Call.Kind kind, Stage next) {
+        stage = next;
+        failure = null;
+        unheard = new Call(kind);
+        running = unheard;
+        return unheard;
+    }
+
+    private void checkUsable(String what) {
+        if (stage == Stage.FATAL || stage == Stage.ABORTABLE) throw earlierFailure();
+        if (unheard != null) {
+            throw new IllegalStateException(what + " cannot come while the result of " + unheard.kind
+                    + " is not known: if that has timed out, call it again");
+        }
+    }
+
+    private void checkOpen(String what) {
+        checkUsable(what);
+        if (stage == Stage.READY && beginsItself) stage = Stage.OPEN;
+        if (stage == Stage.OPEN) return;
+        throw new IllegalStateException(what + " needs a transaction: call "
+                + (stage == Stage.NEW ? "initTransactions()" : "beginTransaction()") + " first");
+    }
+
+    private TransactionFailure earlierFailure() {
+        return new TransactionFailure(failure, true, stage == Stage.FATAL);
+    }
+
+    private RuntimeException aborted() {
+        String words = "the transaction was aborted before this was written";
+        var refused = new Refused(Errors.TRANSACTION_ABORTABLE, subject, words);
+        refused.initCause(new TransactionAbortedException(refused.getMessage()));
+        return refused;
+    }
+
+    // What becomes of records.
+
+    /// A record is handed in.
+    ///
+    /// @return the turn that it belongs to, which all news of it names
+    long admit() {
+        if (beginsItself && stage == Stage.NEW) {
+            throw new TransactionFailure(new IllegalStateException("initTransactions() comes first"), true, false);
+        }
+        if (beginsItself && (repeats(Call.Kind.INIT) || repeats(Call.Kind.ABORT))) {
+            throw new TransactionFailure(aborted(), false, false);
+        }
+        // What a callback sends while the commit waits for it goes with the record that it was called for.
+        boolean joinsLate = beginsItself && stage == Stage.COMMITTING && !isSealed;
+        if (!joinsLate) checkOpen("send()");
+        unsettled++;
+        return turn;
+    }
+
+    /// Throws if a record that was admitted is not to go into a batch any more.
+    void checkWanted(long itsTurn) {
+        if (itsTurn == turn) return;
+        throw failure != null ? earlierFailure() : new TransactionFailure(aborted(), false, false);
+    }
+
+    void written(long itsTurn, int count) {
+        if (itsTurn != turn) return;
+        assert unsettled >= count : count + " records settled of " + unsettled;
+        unsettled -= count;
+    }
+
+    void withdrawn(long itsTurn) {
+        written(itsTurn, 1);
+    }
+
+    void failed(long itsTurn, RuntimeException why) {
+        if (itsTurn != turn) return;
+        assert !isSealed : "a record was left when the commit was asked for";
+        fail(why, why instanceof Refused refused && endsProducer(refused.code()));
+    }
+
+    /// Whether a batch may leave for a partition now. If the coordinator has to hear of that first, it will.
+    boolean mayWrite(TopicPartition partition) {
+        if (stage != Stage.OPEN && stage != Stage.COMMITTING) return false;
+        if (hasOwnEpoch) isAnnounced = true;
+        if (hasOwnEpoch || partitions.contains(partition)) return true;
+        wanted.add(partition);
+        return false;
+    }
+
+    boolean hasOwnEpoch() {
+        return hasOwnEpoch;
+    }
+
+    /// A leader that refuses an epoch is not among these: the transaction may only have timed out (KIP-588). The
+    /// abort finds out.
+    private static boolean endsProducer(short error) {
+        return error == Errors.PRODUCER_FENCED || error == Errors.INVALID_PRODUCER_ID_MAPPING
+                || error == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                || error == Errors.CLUSTER_AUTHORIZATION_FAILED || error == Errors.UNSUPPORTED_VERSION;
+    }
+
+    private void fail(RuntimeException why, boolean isFatal) {
+        stage = isFatal ? Stage.FATAL : Stage.ABORTABLE;
+        failure = why;
+        giveUp(why, isFatal);
+        finish(new TransactionFailure(why, false, isFatal));
+    }
+
+    /// Nothing more of this transaction is sent.
+    private void giveUp(RuntimeException why, boolean isFatal) {
+        if (isAnnounced && (unsettled > 0 || !offsets.isEmpty())) isEpochSpoilt = true;
+        if (unsettled > 0) effects.add(new DropRecords(why));
+        for (var each : offsets) effects.add(new Return(each.call(), new TransactionFailure(why, false, isFatal)));
+        offsets.clear();
+        wanted.clear();
+        unsettled = 0;
+        turn++;
+    }
+
+    private void finish(TransactionFailure result) {
+        if (running == null) return;
+        effects.add(new Return(running, result));
+        running = null;
+        // All calls but an abort tell of a failure anyway, and an abort must not wait for a commit that is over.
+        if (result != null) unheard = null;
+    }
+
+    // What is said to coordinators.
+
+    /// What is to be done by now. Comes after any number of events, when the program has been told of them.
+    List<TransactionEffect> advance() {
+        if (asked == null) {
+            asked = nextQuestion();
+            if (asked != null) effects.add(new Ask(asked, producerId, producerEpoch, hasOwnEpoch, lastError));
+            lastError = Errors.NONE;
+        }
+        if (effects.isEmpty()) return List.of();
+        List<TransactionEffect> due = List.copyOf(effects);
+        effects.clear();
+        return due;
+    }
+
+    private Question nextQuestion() {
+        return switch (stage) {
+            case NEW, READY, ABORTABLE, FATAL -> null;
+            case INITIALIZING -> new TakeOver();
+            case RENEWING -> new NextEpoch();
+            case OPEN -> nextAddition();
+            case COMMITTING -> unsettled > 0 || !offsets.isEmpty() ? nextAddition() : end(true);
+            case ABORTING -> end(false);
+        };
+    }
+
+    private Question nextAddition() {
+        if (wanted.isEmpty() && offsets.isEmpty()) return null;
+        isAnnounced = true;
+        if (!wanted.isEmpty()) return new AddPartitions(List.copyOf(wanted));
+        String group = offsets.getFirst().group().groupId();
+        return hasOwnEpoch || groups.contains(group) ? offsets.getFirst() : new AddGroup(group);
+    }
+
+    private Question end(boolean isCommit) {
+        isSealed = isCommit;
+        if (isAnnounced) return new End(isCommit);
+        ready();
+        return null;
+    }
+
+    void answered(CoordinatorAnswer answer) {
+        Question question = asked;
+        assert question != null : "an answer without a question";
+        asked = null;
+        if (answer.isSilence()) isEpochSpoilt = true;
+        if (!isAwaited(question)) return;
+        if (answer.failure() == null) granted(question, answer);
+        else if (Errors.retriable(answer.error())) lastError = answer.error();
+        else refused(question, answer.error(), answer.failure());
+    }
+
+    /// The program may have given up meanwhile what the question was for.
+    private boolean isAwaited(Question question) {
+        return switch (question) {
+            case TakeOver _ -> stage == Stage.INITIALIZING;
+            case NextEpoch _ -> stage == Stage.RENEWING;
+            case End _ -> stage == Stage.COMMITTING || stage == Stage.ABORTING;
+            case AddPartitions _, AddGroup _, CommitOffsets _ -> stage == Stage.OPEN || stage == Stage.COMMITTING;
+        };
+    }
+
+    private void granted(Question question, CoordinatorAnswer answer) {
+        switch (question) {
+            case TakeOver _, NextEpoch _ -> become(answer);
+            case AddPartitions added -> {
+                partitions.addAll(added.partitions());
+                added.partitions().forEach(wanted::remove);
+            }
+            case AddGroup added -> groups.add(added.groupId());
+            case CommitOffsets _ -> effects.add(new Return(offsets.removeFirst().call(), null));
+            case End _ -> {
+                if (hasOwnEpoch) become(answer);
+                else if (isEpochSpoilt || answer.offersEpochs()) stage = Stage.RENEWING;
+                else ready();
+            }
+        }
+    }
+
+    private void refused(Question question, short error, RuntimeException said) {
+        // From a coordinator an old epoch means that another producer has a newer one.
+        boolean isFenced = error == Errors.INVALID_PRODUCER_EPOCH || error == Errors.PRODUCER_FENCED;
+        RuntimeException why = !isFenced ? said : new Refused(Errors.PRODUCER_FENCED, subject,
+                "another producer has taken over, or the transaction took longer than transaction.timeout.ms");
+        switch (question) {
+            case TakeOver _ -> {
+                stage = Stage.NEW;
+                finish(new TransactionFailure(why, false, false));
+            }
+            case NextEpoch _ -> {
+                // The transaction has ended as it was asked to; it is the next one that cannot be had.
+                finish(null);
+                fail(why, true);
+            }
+            case End end -> endRefused(end.isCommit(), error, why);
+            default -> fail(why, isFenced || endsProducer(error) || error == Errors.INVALID_TXN_STATE);
+        }
+    }
+
+    private void endRefused(boolean isCommit, short error, RuntimeException why) {
+        boolean findsNone = error == Errors.INVALID_TXN_STATE;
+        if (!isCommit && findsNone && !hasOwnEpoch && partitions.isEmpty() && groups.isEmpty()) {
+            // What should have begun the transaction has not arrived, so far.
+            stage = Stage.RENEWING;
+            return;
+        }
+        // These two say that it is not committed. After any other nobody knows, and an abort could promise nothing.
+        boolean isAborted = error == Errors.TRANSACTION_ABORTABLE || findsNone && hasOwnEpoch;
+        fail(why, !(isCommit && isAborted));
+    }
+
+    private void become(CoordinatorAnswer answer) {
+        producerId = answer.producerId();
+        producerEpoch = answer.producerEpoch();
+        hasOwnEpoch = answer.offersEpochs();
+        isEpochSpoilt = false;
+        effects.add(new Renumber(producerId, producerEpoch));
+        ready();
+    }
+
+    private void ready() {
+        assert unsettled == 0 && offsets.isEmpty() : "a transaction ends with " + unsettled + " records unsettled";
+        stage = Stage.READY;
+        turn++;
+        wanted.clear();
+        partitions.clear();
+        groups.clear();
+        isAnnounced = false;
+        isSealed = false;
+        finish(null);
+    }
+}
