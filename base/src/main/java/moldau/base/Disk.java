@@ -13,7 +13,7 @@ public interface Disk {
 
     File open(Path path, Mode mode);
 
-    /// Whether more may be held open by slices ([OpenFiles#filesMax]); else who can wait does, until some are sent.
+    /// Whether more may be held open by slices ([OpenFiles#sentMax]); else who can wait does, until some are sent.
     default boolean hasFilesToSpare() {
         return true;
     }

@@ -5,7 +5,7 @@ package moldau.base;
 ///
 /// ```text
 ///   | reserve | files of logs: kept open | being sent | connections of clients and brokers |
-///               3/8 of the rest            1/8          1/2
+///               1/4 of the rest            1/4          1/2
 /// ```
 ///
 /// The reserve is for the JVM, the loops, the metadata, connections to other nodes, the console, and files that are
@@ -18,12 +18,12 @@ public record OpenFiles(int limit) {
 
     /// Files of logs that stay open between uses, in all directories together.
     public int keptMax() {
-        return shared() / 8 * 3;
+        return shared() / 4;
     }
 
-    /// Those, and files that were closed and stay open until what is sent from them has left.
-    public int filesMax() {
-        return shared() / 2;
+    /// Files from which something is being sent: they stay open until it has left, kept or not.
+    public int sentMax() {
+        return shared() / 4;
     }
 
     public int connectionsMax() {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.OpenFiles;
 
-/// The descriptors of this process: how many it may have, and how many its disks hold. Static, as the limit is the
-/// process's however many nodes run in it.
+/// The descriptors of this process: how many it may have, and how many are held by slices. Static, as the limit is
+/// the process's however many nodes run in it.
 final class Descriptors {
     /// What the JVM gets on macOS, which has no `/proc`.
     private static final int USUAL = 10_240;
     private static final String ROW = "Max open files";
     private static final OpenFiles ALLOWED = new OpenFiles(limit());
-    private static final AtomicInteger FILES = new AtomicInteger();
+    private static final AtomicInteger HELD = new AtomicInteger();
 
     private Descriptors() {}
 
@@ -23,16 +23,18 @@ final class Descriptors {
         return ALLOWED;
     }
 
-    static void opened() {
-        FILES.incrementAndGet();
+    /// A file has its first slice.
+    static void held() {
+        HELD.incrementAndGet();
     }
 
-    static void closed() {
-        FILES.decrementAndGet();
+    /// The last slice of a file was released.
+    static void letGo() {
+        HELD.decrementAndGet();
     }
 
     static boolean areFilesToSpare() {
-        return FILES.get() < ALLOWED.filesMax();
+        return HELD.get() < ALLOWED.sentMax();
     }
 
     private static int limit() {

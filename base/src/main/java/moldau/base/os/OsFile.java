@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.Disk;
 import moldau.base.Path;
 
@@ -30,12 +31,12 @@ final class OsFile implements Disk.File {
     private long channelPosition;
     private boolean closed;
     private volatile int holders = 1;
+    private final AtomicInteger slices = new AtomicInteger();
 
     OsFile(Path path, java.nio.file.Path real, FileChannel channel) {
         this.path = path;
         this.real = real;
         this.channel = channel;
-        Descriptors.opened();
     }
 
     @Override
@@ -164,6 +165,7 @@ final class OsFile implements Disk.File {
     public Disk.Slice slice(long position, int bytes) {
         assert !closed : "slice of a closed file";
         HOLDERS.getAndAdd(this, 1);
+        if (slices.getAndIncrement() == 0) Descriptors.held();
         return new OsSlice(this, position, bytes);
     }
 
@@ -175,12 +177,15 @@ final class OsFile implements Disk.File {
         return sent;
     }
 
-    void let() {
+    void sliceReleased() {
+        if (slices.decrementAndGet() == 0) Descriptors.letGo();
+        let();
+    }
+
+    private void let() {
         int left = (int) HOLDERS.getAndAdd(this, -1) - 1;
         assert left >= 0 : "released twice: " + path;
-        if (left > 0) return;
-        OsConnection.shut(channel);
-        Descriptors.closed();
+        if (left == 0) OsConnection.shut(channel);
     }
 
     @Override

@@ -55,6 +55,6 @@ final class OsSlice implements Disk.Slice {
     public void release() {
         assert !released : "released twice";
         released = true;
-        file.let();
+        file.sliceReleased();
     }
 }

@@ -18,6 +18,8 @@ public final class NodeProcess implements AutoCloseable {
     private final int port;
     private final int controllerPort;
     private final List<String> options = new ArrayList<>();
+    /// What stands before its command.
+    private final List<String> wrapper = new ArrayList<>();
     private Process process;
     private int starts;
 
@@ -38,6 +40,12 @@ public final class NodeProcess implements AutoCloseable {
         return this;
     }
 
+    /// Its process may have no more files open than this.
+    public NodeProcess withOpenFiles(int limit) {
+        wrapper.addAll(List.of("bash", "-c", "ulimit -n " + limit + " && exec \"$@\"", "node"));
+        return this;
+    }
+
     /// Starts and waits until it says that it has.
     ///
     /// @param more lines of server.properties
@@ -45,7 +53,9 @@ public final class NodeProcess implements AutoCloseable {
         starts++;
         try {
             Path properties = properties(more);
-            process = new ProcessBuilder(JavaCommand.server(options, "server", "start", "-c", properties.toString()))
+            var command = new ArrayList<>(wrapper);
+            command.addAll(JavaCommand.server(options, "server", "start", "-c", properties.toString()));
+            process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log().toFile())
                     .start();
