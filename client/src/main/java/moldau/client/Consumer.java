@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -20,12 +18,22 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerInbox;
+import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.consumer.AddedPartitions;
+import moldau.client.engine.consumer.CommittedOffsetLookup;
+import moldau.client.engine.consumer.ConsumerSettingsCheck;
 import moldau.client.engine.consumer.OffsetCommitter;
+import moldau.client.engine.consumer.PartitionHandover;
 import moldau.client.engine.consumer.ReadPosition;
 import moldau.client.engine.consumer.RecordFetcher;
+import moldau.client.engine.consumer.TopicSubscription;
 import moldau.client.engine.group.ClassicMember;
+import moldau.client.engine.group.CommitIdentity;
+import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.group.HeartbeatMember;
 import moldau.client.net.Leaders;
@@ -43,117 +51,55 @@ import moldau.wire.Errors;
 /// }
 /// ```
 public final class Consumer implements AutoCloseable {
-    /// How long giving partitions up may be held up by a commit.
-    private static final long COMMIT_MS_MAX = 5_000;
+    /// How long to wait for the group to hear that the member has gone.
+    private static final long LEAVE_MS_MAX = 3_000;
+    /// Backoffs end without a message, so who waits looks again now and then.
+    private static final long LOOK_MS = 50;
 
     private final Links links;
     private final Leaders leaders;
     private final Settings settings;
-    private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
+    private final ConsumerObserver observer;
+    private final ConsumerInbox inbox = new ConsumerInbox();
     private final RecordFetcher fetching;
+    private final PartitionHandover handover;
     private final GroupMember member;
+    private final TopicSubscription subscription;
     private final OffsetCommitter commits;
+    private final CommittedOffsetLookup committedOffsets;
     private final AddedPartitions added;
     private final String groupId;
-    private final boolean autoCommits;
-    private long commitAtMs;
-    private Pattern pattern;
-    private Supplier<Collection<String>> wanted;
-    private RebalanceListener listener = RebalanceListener.NONE;
+    private Runnable beforeWait = () -> { };
     private volatile boolean woken;
+    private boolean isClosing;
     private boolean closed;
 
-    private Consumer(Links links, Settings settings, Shape<?> shape, List<Assignor> assignors) {
+    private Consumer(
+            Links links, Settings settings, Shape<?> shape, List<Assignor> assignors, ConsumerObserver observer) {
         this.links = links;
         this.settings = settings;
+        this.observer = observer;
         this.leaders = new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS));
-        this.fetching = new RecordFetcher(links, leaders, inbox, settings, shape);
-        this.groupId = settings.find(ConsumerSettings.GROUP_ID).orElse("");
-        boolean isOfBroker = settings.get(ConsumerSettings.GROUP_PROTOCOL).equalsIgnoreCase("consumer");
-        if (isOfBroker) checkOfBroker(settings);
-        this.member = isOfBroker ? new HeartbeatMember(links, leaders, inbox, settings, new Group())
-                : new ClassicMember(links, leaders, inbox, settings, new Group(), assignors);
-        this.commits = new OffsetCommitter(links, inbox, member, fetching,
-                settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
+        var context = new ConsumerContext(links, leaders, inbox, settings, observer);
+        var coordinator = new CoordinatorFinder(context);
+        this.groupId = context.groupId();
+        this.fetching = new RecordFetcher(context, shape);
+        this.handover = new PartitionHandover(context, fetching);
+        this.member = ConsumerSettingsCheck.isOfBroker(settings) ? new HeartbeatMember(context, coordinator, handover)
+                : new ClassicMember(context, coordinator, handover, assignors);
+        this.subscription = new TopicSubscription(context, member);
+        this.commits = new OffsetCommitter(context, coordinator, member, fetching);
+        this.committedOffsets = new CommittedOffsetLookup(context, coordinator, fetching);
         this.added = new AddedPartitions(links, leaders, inbox,
                 settings.get(ConnectionSettings.METADATA_MAX_AGE_MS), this::beginAdded);
-        this.autoCommits = !groupId.isEmpty() && settings.get(ConsumerSettings.ENABLE_AUTO_COMMIT);
-        this.commitAtMs = links.nowMs() + settings.get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
-    }
-
-    /// What a program may set for a group that its members share out, and means nothing here.
-    private static void checkOfBroker(Settings settings) {
-        for (var each : List.of(ConsumerSettings.HEARTBEAT_INTERVAL_MS, ConsumerSettings.SESSION_TIMEOUT_MS,
-                ConsumerSettings.PARTITION_ASSIGNMENT_STRATEGY)) {
-            if (settings.isGiven(each)) {
-                throw new IllegalArgumentException(each.key() + " cannot be set when group.protocol=CONSUMER:"
-                        + " the broker decides");
-            }
-        }
-    }
-
-    /// What the group decides, done here.
-    private final class Group implements ClassicMember.Parts {
-        @Override
-        public void take(Assignor assignor, Assignor.Share share) {
-            assignor.assigned(share, member.generation());
-            Set<TopicPartition> gone = assignment();
-            share.partitions().forEach(gone::remove);
-            if (!gone.isEmpty()) {
-                commitQuietly();
-                listener.revoked(gone);
-                // Whoever is to have them gets them when the group shares out again.
-                member.rejoin();
-            }
-            List<ReadPosition> added = fetching.assign(share.partitions());
-            begin(added);
-            listener.assigned(added.stream().map(each -> each.partition).toList());
-        }
-
-        @Override
-        public Collection<TopicPartition> owned() {
-            return assignment();
-        }
-
-        @Override
-        public void giveUp() {
-            Set<TopicPartition> held = assignment();
-            if (held.isEmpty()) return;
-            commitQuietly();
-            listener.revoked(held);
-            fetching.assign(List.of());
-        }
-
-        @Override
-        public void lose() {
-            Set<TopicPartition> held = assignment();
-            fetching.assign(List.of());
-            if (!held.isEmpty()) listener.lost(held);
-        }
-
-        @Override
-        public List<String> topics(List<String> given) {
-            if (wanted != null) return List.copyOf(wanted.get());
-            return pattern == null ? given : matching(pattern);
-        }
-    }
-
-    private List<String> matching(Pattern pattern) {
-        boolean passOver = settings.get(ConsumerSettings.EXCLUDE_INTERNAL_TOPICS);
-        var found = new TreeSet<String>();
-        for (var each : links.metadata(null, false).topics()) {
-            if (each.isInternal() && passOver) continue;
-            if (pattern.matcher(each.name()).matches()) found.add(each.name());
-        }
-        return List.copyOf(found);
+        handover.commitBy(commits);
     }
 
     /// Becomes a member of the group `group.id`, for these topics. Partitions come with [#poll].
     public void subscribe(Collection<String> topics, RebalanceListener listener) {
         needGroup();
-        this.listener = listener;
-        this.pattern = null;
-        member.subscribe(List.copyOf(topics));
+        subscription.named(List.copyOf(new TreeSet<>(topics)));
+        handover.tell(listener);
     }
 
     /// As above, with a way of sharing out of the program's own and no other.
@@ -162,9 +108,9 @@ public final class Consumer implements AutoCloseable {
     public void subscribe(
             Supplier<Collection<String>> topics, RebalanceListener listener, Assignor assignor) {
         needGroup();
-        this.listener = listener;
-        this.wanted = topics;
-        member.subscribe(List.of(), assignor);
+        member.subscribe(() -> List.copyOf(topics.get()), assignor);
+        subscription.forget();
+        handover.tell(listener);
     }
 
     /// Has the group share out anew, with the next [#poll].
@@ -184,44 +130,54 @@ public final class Consumer implements AutoCloseable {
     /// As above, for all topics whose whole name matches, also later ones.
     public void subscribe(Pattern pattern, RebalanceListener listener) {
         needGroup();
-        this.listener = listener;
-        this.pattern = pattern;
-        member.subscribe(List.of());
+        subscription.matching(pattern);
+        handover.tell(listener);
     }
 
     /// As above, for all topics that match an expression of RE2, as the broker sees it; with
     /// `group.protocol=consumer`.
     public void subscribeMatching(String expression, RebalanceListener listener) {
         needGroup();
-        this.listener = listener;
-        this.pattern = null;
         member.subscribe(expression);
+        subscription.forget();
+        handover.tell(listener);
     }
 
     private void needGroup() {
         if (groupId.isEmpty()) throw new IllegalStateException("a member of a group needs group.id");
     }
 
-    /// Leaves the group and reads nothing.
+    /// Leaves the group and reads nothing, even if the listener fails.
     public void unsubscribe() {
-        if (member.isSubscribed()) {
-            new Group().giveUp();
-            member.unsubscribe("unsubscribed");
+        leave(GroupMembershipOperation.DEFAULT, links.nowMs() + PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX);
+    }
+
+    private void leave(GroupMembershipOperation how, long deadlineMs) {
+        try {
+            if (member.identity() == CommitIdentity.OUT) handover.lose();
+            else if (member.isSubscribed()) handover.giveUp(deadlineMs);
+            // What the listener has committed without waiting counts only while the member is in the group.
+            if (member.isSubscribed()) commits.awaitAll(deadlineMs);
+        } finally {
+            subscription.forget();
+            added.forget();
+            fetching.assign(List.of());
+            if (member.isSubscribed()) member.unsubscribe(how, Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX));
         }
-        added.forget();
-        fetching.assign(List.of());
     }
 
     /// Commits, for the group, that everything returned by [#poll] is done. Blocks.
     ///
     /// @throws Refused if the group has gone on without us
     public void commitSync() {
-        commitSync(commits.positions());
+        commitOffsets(positions());
     }
 
     /// @param offsets of the records that are next
     public void commitSync(Map<TopicPartition, Long> offsets) {
-        commitOffsets(OffsetCommitter.plain(offsets));
+        var plain = new HashMap<TopicPartition, OffsetAndMetadata>();
+        offsets.forEach((partition, offset) -> plain.put(partition, new OffsetAndMetadata(offset)));
+        commitOffsets(plain);
     }
 
     /// As above, each with a text that is kept beside it.
@@ -232,42 +188,48 @@ public final class Consumer implements AutoCloseable {
     /// As above, for at most so long.
     public void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         needGroupId();
-        commits.commit(offsets, links.nowMs() + timeout.toMillis());
+        commits.commit(offsets, links.nowMs() + timeout.toMillis(), beforeWait);
     }
 
-    /// As [#commitSync] without waiting.
+    /// As [#commitSync] without waiting. Commits reach the group in the order in which they are asked for.
     ///
     /// @return completes in a later [#poll]
     public CompletableFuture<Void> commitAsync() {
-        return commitOffsetsAsync(OffsetCommitter.plain(commits.positions()));
+        return commitOffsetsAsync(positions());
     }
 
     /// As above, for these offsets.
     public CompletableFuture<Void> commitOffsetsAsync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        var done = new CompletableFuture<Void>();
+        commitOffsetsAsync(offsets, why -> {
+            if (why == null) done.complete(null);
+            else done.completeExceptionally(why);
+        });
+        return done;
+    }
+
+    /// As above.
+    ///
+    /// @param callback is given the failure, or null, by a later poll, commit or close, which throws what it throws
+    public void commitOffsetsAsync(
+            Map<TopicPartition, OffsetAndMetadata> offsets, java.util.function.Consumer<RuntimeException> callback) {
         needGroupId();
-        return commits.commitLater(offsets);
+        commits.commitLater(offsets, callback);
     }
 
     /// Waits until everything that was committed without waiting is answered, and completes it.
     public void awaitCommits(Duration timeout) {
-        long deadlineMs = links.nowMs() + timeout.toMillis();
-        while (commits.areUnderWay() && links.nowMs() < deadlineMs) {
-            waitFor(Math.max(1, Math.min(deadlineMs - links.nowMs(), 50)));
-        }
+        commits.awaitAll(links.nowMs() + timeout.toMillis());
     }
 
     /// Has `listener` told of all offsets that the group has taken, also those of automatic commits.
     public void onCommitted(java.util.function.Consumer<Map<TopicPartition, OffsetAndMetadata>> listener) {
-        commits.tell(listener);
+        commits.onCommitted(listener);
     }
 
     /// Where each partition that has a position is read on, and the epoch of what was read before.
     public Map<TopicPartition, OffsetAndMetadata> positions() {
-        var now = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (ReadPosition each : fetching.readings()) {
-            if (each.hasPosition()) now.put(each.partition, each.next());
-        }
-        return now;
+        return fetching.positions();
     }
 
     /// As [#positions], of one; null if it has none.
@@ -306,15 +268,6 @@ public final class Consumer implements AutoCloseable {
         return member.generation();
     }
 
-    private void commitQuietly() {
-        if (!autoCommits) return;
-        try {
-            commits.commit(OffsetCommitter.plain(commits.positions()), links.nowMs() + COMMIT_MS_MAX);
-        } catch (Refused | Unreachable e) {
-            // Records may be read twice: that is what committing by itself promises.
-        }
-    }
-
     /// @param settings texts by key, as in [ConsumerSettings]
     /// @throws IllegalArgumentException naming all settings that are wrong
     public static Consumer open(Map<String, String> settings) {
@@ -333,9 +286,16 @@ public final class Consumer implements AutoCloseable {
     /// @param assignors what `partition.assignment.strategy` would name; empty to go by that
     public static Consumer open(
             World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors) {
+        return open(lent, settings, shape, assignors, ConsumerObserver.NONE);
+    }
+
+    /// As above, with somebody who counts what the consumer does.
+    public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
+            ConsumerObserver observer) {
         Settings checked = Settings.parse(ConsumerSettings.TABLE, settings).orThrow();
+        ConsumerSettingsCheck.check(checked);
         Links links = Links.of(lent, checked, checked.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
-        return new Consumer(links, checked, shape, assignors);
+        return new Consumer(links, checked, shape, assignors, observer);
     }
 
     /// Asks for what is not here, over the same connections; not to be closed.
@@ -360,7 +320,7 @@ public final class Consumer implements AutoCloseable {
             // A topic that is being made has no leaders yet; one that is not there will not come.
             boolean again = error == Errors.LEADER_NOT_AVAILABLE && links.nowMs() < deadlineMs;
             if (!again) throw new Refused(error, "topic " + topic, null);
-            waitFor(settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
+            inbox.await(settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
         }
     }
 
@@ -368,7 +328,8 @@ public final class Consumer implements AutoCloseable {
     /// a `group.id`, else as `auto.offset.reset` says, unless [#seek] comes first.
     public void assign(Collection<TopicPartition> partitions) {
         if (member.isSubscribed()) throw new IllegalStateException("the group assigns partitions");
-        begin(fetching.assign(partitions));
+        // Without a group the policy counts, with the next poll: a seek may come before.
+        for (ReadPosition each : fetching.assign(partitions)) if (!groupId.isEmpty()) each.resume();
     }
 
     /// Reads partitions that are added to a topic from now on as well, from their first record, beside
@@ -387,15 +348,8 @@ public final class Consumer implements AutoCloseable {
         for (ReadPosition each : fetching.assign(all)) each.begin(Admin.EARLIEST);
     }
 
-    private void begin(List<ReadPosition> added) {
-        // Without a group the policy counts, with the next poll: a seek may come before.
-        if (!groupId.isEmpty()) for (ReadPosition each : added) each.resume();
-    }
-
     public Set<TopicPartition> assignment() {
-        var all = new TreeSet<TopicPartition>();
-        for (ReadPosition each : fetching.readings()) all.add(each.partition);
-        return all;
+        return fetching.assignment();
     }
 
     /// Reads on at `offset`.
@@ -432,15 +386,21 @@ public final class Consumer implements AutoCloseable {
     /// As above, for at most so long.
     public long position(TopicPartition partition, Duration timeout) {
         ReadPosition reading = fetching.reading(partition);
+        if (reading.hasPosition()) return reading.position();
         long deadlineMs = links.nowMs() + timeout.toMillis();
-        while (!reading.hasPosition()) {
+        while (true) {
+            inbox.runAnswers();
+            if (reading.hasPosition()) return reading.position();
+            beforeWait.run();
+            fetching.beginTheRest();
+            committedOffsets.ask();
+            fetching.ask();
             long leftMs = deadlineMs - links.nowMs();
-            if (leftMs <= 0) throw new Unreachable("no position for " + partition + " within "
-                    + timeout.toMillis() + " ms");
-            ask();
-            waitFor(Math.min(leftMs, 100));
+            if (leftMs <= 0) {
+                throw new Unreachable("no position for " + partition + " within " + timeout.toMillis() + " ms");
+            }
+            inbox.await(Math.min(leftMs, LOOK_MS));
         }
-        return reading.position();
     }
 
     /// Records between the position and the end, as far as the last fetch told; -1 if it is not known.
@@ -501,12 +461,12 @@ public final class Consumer implements AutoCloseable {
         if (closed) throw new IllegalStateException("the consumer is closed");
         long deadlineMs = links.nowMs() + timeout.toMillis();
         int countMax = settings.get(ConsumerSettings.MAX_POLL_RECORDS);
-        commitInTime();
         added.look();
         while (true) {
-            runInbox();
+            inbox.runAll();
             // First the group: what is given up now must not be handed out any more.
             askGroup();
+            fetching.beginTheRest();
             int taken = fetching.take(countMax, taker);
             fetching.ask();
             if (taken > 0) return taken;
@@ -515,44 +475,20 @@ public final class Consumer implements AutoCloseable {
                 woken = false;
                 return 0;
             }
-            // Backoffs end without a message: look again now and then.
-            waitFor(Math.min(leftMs, 50));
+            long idleNanos = links.nowNanos();
+            inbox.await(Math.min(leftMs, LOOK_MS));
+            observer.idled(links.nowNanos() - idleNanos);
         }
-    }
-
-    /// What was returned by the poll before counts as done.
-    private void commitInTime() {
-        if (!autoCommits || links.nowMs() < commitAtMs) return;
-        commitAtMs = links.nowMs() + settings.get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
-        commits.commitLater(OffsetCommitter.plain(commits.positions()));
-    }
-
-    private void ask() {
-        askGroup();
-        fetching.ask();
     }
 
     private void askGroup() {
         if (groupId.isEmpty()) return;
-        member.polled();
-        commits.lookUp();
-    }
-
-    private void runInbox() {
-        Runnable next = inbox.poll();
-        while (next != null) {
-            next.run();
-            next = inbox.poll();
-        }
-    }
-
-    private void waitFor(long ms) {
-        try {
-            Runnable next = inbox.poll(ms, TimeUnit.MILLISECONDS);
-            if (next != null) next.run();
-        } catch (InterruptedException e) {
-            throw Unreachable.interrupted();
-        }
+        commits.tell();
+        subscription.look();
+        if (!subscription.isBeingMatched()) member.polled();
+        handover.goOn();
+        handover.commitInTime();
+        committedOffsets.ask();
     }
 
     /// Why a partition cannot be read now, for people who wait with it; empty if all can. Callable from any
@@ -564,15 +500,43 @@ public final class Consumer implements AutoCloseable {
     /// Makes a [#poll] that waits, or the next one, return at once. Callable from any thread.
     public void wakeup() {
         woken = true;
-        inbox.add(() -> {});
+        inbox.nudge();
+    }
+
+    /// Has `check` run whenever a commit or [#position] is about to wait, and again after [#wakeup]. It ends the call
+    /// by throwing.
+    public void beforeEachWait(Runnable check) {
+        beforeWait = check;
     }
 
     @Override
     public void close() {
-        if (closed) return;
-        if (member.isSubscribed()) unsubscribe();
-        else commitQuietly();
-        closeInGroup();
+        close(Duration.ofMillis(PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX), GroupMembershipOperation.DEFAULT);
+    }
+
+    /// Commits if the consumer does that by itself, tells the listener, waits for commits that are on their way, tells
+    /// the group, and lets go. All that is done even if the thread is interrupted or the program's code fails.
+    ///
+    /// @param timeout for all of it; `request.timeout.ms` if that is less
+    public void close(Duration timeout, GroupMembershipOperation how) {
+        if (closed || isClosing) return;
+        isClosing = true;
+        boolean wasInterrupted = Thread.interrupted();
+        long msMax = wasInterrupted ? LEAVE_MS_MAX : settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
+        long deadlineMs = links.nowMs() + Math.min(timeout.toMillis(), msMax);
+        commits.beginClosing();
+        try {
+            if (member.isSubscribed()) leave(how, deadlineMs);
+            else handover.commitAndWait(deadlineMs);
+            commits.awaitAll(deadlineMs);
+        } finally {
+            wasInterrupted |= Thread.interrupted();
+            try {
+                closeInGroup();
+            } finally {
+                if (wasInterrupted) Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /// Closes without a word to the group: it keeps the member's partitions for it until its session
@@ -581,7 +545,11 @@ public final class Consumer implements AutoCloseable {
         if (closed) return;
         closed = true;
         member.close();
-        fetching.close();
-        links.close();
+        try {
+            commits.close();
+        } finally {
+            fetching.close();
+            links.close();
+        }
     }
 }

@@ -4,9 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.Assignor;
+import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
+import moldau.client.common.PartitionInfo;
+import moldau.client.common.config.ConfigException;
 
 /// A way of sharing out that the client has anyway. Consumers use it as it is; programs may call it.
 abstract class BuiltIn implements ConsumerPartitionAssignor {
@@ -18,6 +23,18 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
 
     Assignor assignor() {
         return assignor;
+    }
+
+    /// @throws ConfigException if two have one name, by which the group chooses
+    static List<ConsumerPartitionAssignor> distinct(List<ConsumerPartitionAssignor> assignors) {
+        var byName = new HashMap<String, ConsumerPartitionAssignor>();
+        for (ConsumerPartitionAssignor each : assignors) {
+            ConsumerPartitionAssignor before = byName.put(each.name(), each);
+            if (before == null) continue;
+            throw new ConfigException(before.getClass().getName() + " and " + each.getClass().getName() + " are both"
+                    + " called " + each.name() + ": leave one out of partition.assignment.strategy.");
+        }
+        return assignors;
     }
 
     @Override
@@ -32,20 +49,49 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
     }
 
     @Override
+    public ByteBuffer subscriptionUserData(Set<String> topics) {
+        byte[] data = assignor.userData(topics);
+        return data == null ? null : ByteBuffer.wrap(data);
+    }
+
+    @Override
+    public void onAssignment(Assignment assignment, ConsumerGroupMetadata metadata) {
+        assignor.assigned(new Assignor.Share(assignment.partitions(), null), metadata.generationId());
+    }
+
+    @Override
     public GroupAssignment assign(Cluster metadata, GroupSubscription groupSubscription) {
-        var members = new ArrayList<Assignor.Member>();
-        var counts = new TreeMap<String, Integer>();
-        groupSubscription.groupSubscription().forEach((id, each) -> {
-            members.add(new Assignor.Member(id, each.groupInstanceId().orElse(null), each.topics(),
-                    each.ownedPartitions(), each.generationId().orElse(-1), Programs.bytes(each.userData())));
+        var partitions = new TreeMap<String, List<PartitionInfo>>();
+        for (Subscription each : groupSubscription.groupSubscription().values()) {
             for (String topic : each.topics()) {
-                Integer count = metadata.partitionCountForTopic(topic);
-                if (count != null) counts.put(topic, count);
+                if (metadata.partitionCountForTopic(topic) != null) {
+                    partitions.put(topic, metadata.partitionsForTopic(topic));
+                }
             }
-        });
+        }
         var assignments = new HashMap<String, Assignment>();
-        assignor.assign(members, counts).shares().forEach((id, share) -> assignments.put(id, new Assignment(
-                share.partitions(), share.userData() == null ? null : ByteBuffer.wrap(share.userData()))));
+        assignPartitions(partitions, groupSubscription.groupSubscription())
+                .forEach((id, its) -> assignments.put(id, new Assignment(its)));
         return new GroupAssignment(assignments);
+    }
+
+    /// @return by member id; every member has an entry
+    public Map<String, List<TopicPartition>> assignPartitions(
+            Map<String, List<PartitionInfo>> partitionsPerTopic, Map<String, Subscription> subscriptions) {
+        var counts = new TreeMap<String, Integer>();
+        partitionsPerTopic.forEach((topic, partitions) -> counts.put(topic, partitions.size()));
+        return assign(counts, subscriptions);
+    }
+
+    /// As above, knowing only how many partitions each topic has.
+    public Map<String, List<TopicPartition>> assign(
+            Map<String, Integer> partitionsPerTopic, Map<String, Subscription> subscriptions) {
+        var members = new ArrayList<Assignor.Member>();
+        subscriptions.forEach((id, each) -> members.add(new Assignor.Member(id, each.groupInstanceId().orElse(null),
+                each.topics(), each.ownedPartitions(), each.generationId().orElse(-1),
+                Programs.bytes(each.userData()))));
+        var shares = new HashMap<String, List<TopicPartition>>();
+        assignor.assign(members, partitionsPerTopic).shares().forEach((id, its) -> shares.put(id, its.partitions()));
+        return shares;
     }
 }

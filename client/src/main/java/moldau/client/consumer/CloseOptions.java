@@ -1,6 +1,7 @@
 package moldau.client.consumer;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /// How a consumer is closed.
@@ -20,7 +21,7 @@ public class CloseOptions {
 
     private CloseOptions(Duration timeout, GroupMembershipOperation operation) {
         this.timeout = timeout;
-        this.operation = operation;
+        this.operation = Objects.requireNonNull(operation, "The operation is null: DEFAULT leaves the choice.");
     }
 
     public static CloseOptions timeout(Duration timeout) {

@@ -7,8 +7,8 @@ public class CommitFailedException extends KafkaException {
     private static final long serialVersionUID = 1L;
 
     public CommitFailedException() {
-        this("The group went on without this member, which did not poll for longer than"
-                + " max.poll.interval.ms. Raise it, or make max.poll.records smaller.");
+        this("The consumer is not in its group, so others may have its partitions; the next poll joins again. If"
+                + " polls are further apart than max.poll.interval.ms, raise it, or make max.poll.records smaller.");
     }
 
     public CommitFailedException(String message) {

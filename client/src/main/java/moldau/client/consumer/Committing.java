@@ -9,49 +9,48 @@ import moldau.client.common.KafkaException;
 import moldau.client.common.errors.RetriableException;
 import moldau.client.common.errors.Translation;
 import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Commits the offsets of one consumer, and says in Kafka's terms why it could not.
 final class Committing {
+    private static final Logger LOG = LoggerFactory.getLogger(Committing.class);
+
     private final moldau.client.Consumer engine;
     private final Patience patience;
+    private final ConsumerMetrics metrics;
 
-    Committing(moldau.client.Consumer engine, Patience patience) {
+    Committing(moldau.client.Consumer engine, Patience patience, ConsumerMetrics metrics) {
         this.engine = engine;
         this.patience = patience;
+        this.metrics = metrics;
     }
 
     /// Commits and waits.
     void now(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         patience.check();
-        Duration limited = Patience.limited(timeout);
-        // What was committed before comes first, and is told first.
-        engine.awaitCommits(limited);
+        long begunNanos = System.nanoTime();
         try {
-            engine.commitOffsets(offsets, limited);
+            engine.commitOffsets(offsets, Patience.limited(timeout));
         } catch (Refused refused) {
             throw refusal(refused);
+        } finally {
+            metrics.committedSync(System.nanoTime() - begunNanos);
         }
     }
 
     /// @param callback null for none
     void later(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
-        engine.commitOffsetsAsync(offsets).whenComplete((_, thrown) -> {
+        engine.commitOffsetsAsync(offsets, thrown -> {
             if (callback != null) callback.onComplete(offsets, thrown == null ? null : why(thrown));
+            else if (thrown != null) LOG.warn("{} were not committed: {}", offsets, thrown.getMessage());
         });
-    }
-
-    /// Commits how far has been read, if it can be done.
-    void quietly(Duration timeout) {
-        try {
-            engine.commitOffsets(engine.positions(), timeout);
-        } catch (Refused | Unreachable e) {
-            // Records may be read twice: that is what committing by itself promises.
-        }
     }
 
     private static KafkaException refusal(Refused refused) {
         return switch (refused.code()) {
-            case Errors.ILLEGAL_GENERATION, Errors.UNKNOWN_MEMBER_ID, Errors.STALE_MEMBER_EPOCH -> {
+            case Errors.ILLEGAL_GENERATION, Errors.UNKNOWN_MEMBER_ID, Errors.STALE_MEMBER_EPOCH,
+                    Errors.FENCED_MEMBER_EPOCH -> {
                 var failed = new CommitFailedException();
                 failed.initCause(refused);
                 yield failed;
@@ -60,12 +59,9 @@ final class Committing {
         };
     }
 
-    private static Exception why(Throwable thrown) {
-        if (thrown instanceof Refused refused) {
-            KafkaException why = refusal(refused);
-            return why instanceof RetriableException ? new RetriableCommitFailedException(why) : why;
-        }
-        return thrown instanceof Unreachable silent ? new RetriableCommitFailedException(Translation.of(silent))
-                : new KafkaException(thrown);
+    private static Exception why(RuntimeException thrown) {
+        KafkaException why = thrown instanceof Refused refused ? refusal(refused) : Translation.of(thrown);
+        boolean passes = why instanceof RetriableException || thrown instanceof Unreachable;
+        return passes ? new RetriableCommitFailedException(why) : why;
     }
 }

@@ -13,6 +13,7 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
+import moldau.client.common.metrics.KafkaMetric;
 
 /// Reads records whose keys and values are objects. See [KafkaConsumer].
 public interface Consumer<K, V> extends Closeable {
@@ -69,6 +70,11 @@ public interface Consumer<K, V> extends Closeable {
     Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout);
 
     Uuid clientInstanceId(Duration timeout);
+
+    /// Offers a metric of the program to brokers that collect telemetry, if the consumer sends any.
+    default void registerMetricForSubscription(KafkaMetric metric) {}
+
+    default void unregisterMetricFromSubscription(KafkaMetric metric) {}
 
     Map<MetricName, ? extends Metric> metrics();
 

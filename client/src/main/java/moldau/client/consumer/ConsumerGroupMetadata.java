@@ -18,6 +18,14 @@ public class ConsumerGroupMetadata {
         this.groupInstanceId = Objects.requireNonNull(groupInstanceId);
     }
 
+    /// Of no member, so that the group cannot refuse a transaction of one that it has expelled.
+    ///
+    /// @deprecated [Consumer#groupMetadata] tells who the consumer is.
+    @Deprecated
+    public ConsumerGroupMetadata(String groupId) {
+        this(groupId, -1, "", Optional.empty());
+    }
+
     public String groupId() {
         return groupId;
     }

@@ -1,15 +1,15 @@
 package moldau.client.consumer;
 
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
-import moldau.client.common.config.ConfigException;
-import moldau.client.config.Given;
+import moldau.client.common.Configurable;
+import moldau.client.common.config.NamedClass;
 
 /// How the leader of a classic group shares partitions out. Set as `partition.assignment.strategy`.
 public interface ConsumerPartitionAssignor {
@@ -41,19 +41,16 @@ public interface ConsumerPartitionAssignor {
     /// @throws ConfigException if two have one name
     static List<ConsumerPartitionAssignor> getAssignorInstances(
             List<String> assignorClasses, Map<String, Object> configs) {
-        var settings = new HashMap<String, Object>(configs);
-        settings.put(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, assignorClasses);
-        List<ConsumerPartitionAssignor> all = new Given(settings)
-                .all(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, ConsumerPartitionAssignor.class);
-        var names = new HashMap<String, String>();
-        for (ConsumerPartitionAssignor each : all) {
-            String before = names.put(each.name(), each.getClass().getName());
-            if (before != null) {
-                throw new ConfigException("The assignor name '" + each.name() + "' is used in more than one assignor: "
-                        + before + ", " + each.getClass().getName());
-            }
+        var all = new ArrayList<ConsumerPartitionAssignor>();
+        // Whatever the type says, a list from settings may hold classes as well as their names.
+        List<?> named = assignorClasses == null ? List.of() : assignorClasses;
+        for (Object each : named) {
+            ConsumerPartitionAssignor made = NamedClass.instance(NamedClass.of(
+                    ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, each, ConsumerPartitionAssignor.class));
+            if (made instanceof Configurable configurable) configurable.configure(configs);
+            all.add(made);
         }
-        return all;
+        return BuiltIn.distinct(all);
     }
 
     /// Whether members give everything up before the group joins anew, or only what goes to others.
@@ -73,7 +70,7 @@ public interface ConsumerPartitionAssignor {
 
         public static RebalanceProtocol forId(byte id) {
             for (RebalanceProtocol each : values()) if (each.id == id) return each;
-            throw new IllegalArgumentException("Unknown rebalance protocol id: " + id);
+            throw new IllegalArgumentException("No protocol of rebalancing has the id " + id);
         }
     }
 

@@ -10,6 +10,8 @@ import moldau.client.TopicPartition;
 
 /// What one poll brought, by partition.
 public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
+    public static final ConsumerRecords<Object, Object> EMPTY = new ConsumerRecords<>(Map.of(), Map.of());
+
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> records;
     private final Map<TopicPartition, OffsetAndMetadata> nextOffsets;
 
@@ -21,8 +23,17 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
         this.nextOffsets = nextOffsets;
     }
 
+    /// Records whose [#nextOffsets] is empty.
+    ///
+    /// @deprecated A program that commits those would commit nothing: give them.
+    @Deprecated
+    public ConsumerRecords(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
+        this(records, Map.of());
+    }
+
+    @SuppressWarnings("unchecked")
     public static <K, V> ConsumerRecords<K, V> empty() {
-        return new ConsumerRecords<>(Map.of(), Map.of());
+        return (ConsumerRecords<K, V>) EMPTY;
     }
 
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// All interceptors of one consumer, one after the other. None of them can keep records back by failing.
-final class Interceptors<K, V> implements AutoCloseable {
+final class Interceptors<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(Interceptors.class);
 
     private final List<ConsumerInterceptor<K, V>> all;
@@ -21,7 +21,7 @@ final class Interceptors<K, V> implements AutoCloseable {
         for (ConsumerInterceptor<K, V> each : all) {
             try {
                 now = each.onConsume(now);
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 LOG.warn("{} failed before records were returned", each.getClass().getName(), e);
             }
         }
@@ -32,19 +32,8 @@ final class Interceptors<K, V> implements AutoCloseable {
         for (ConsumerInterceptor<K, V> each : all) {
             try {
                 each.onCommit(offsets);
-            } catch (RuntimeException e) {
-                LOG.warn("{} failed when it heard of a commit", each.getClass().getName(), e);
-            }
-        }
-    }
-
-    @Override
-    public void close() {
-        for (ConsumerInterceptor<K, V> each : all) {
-            try {
-                each.close();
             } catch (Exception e) {
-                LOG.warn("{} failed when it was closed", each.getClass().getName(), e);
+                LOG.warn("{} failed when it heard of a commit", each.getClass().getName(), e);
             }
         }
     }

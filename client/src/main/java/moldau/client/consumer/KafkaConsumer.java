@@ -1,7 +1,6 @@
 package moldau.client.consumer;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import moldau.client.Admin;
 import moldau.client.ClusterView;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
@@ -19,7 +19,10 @@ import moldau.client.common.MetricName;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.config.ConfigException;
+import moldau.client.common.errors.InvalidConfigurationException;
+import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.serialization.Deserializer;
+import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
 
 /// Reads records whose keys and values are objects: of partitions it was told ([#assign]), or as a member of a
@@ -33,14 +36,12 @@ import moldau.client.config.Given;
 /// }
 /// ```
 public class KafkaConsumer<K, V> implements Consumer<K, V> {
-    private static final long TIMEOUT_MS = 60_000;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final moldau.client.Consumer engine;
-    private final Deserializer<K> keyDeserializer;
-    private final Deserializer<V> valueDeserializer;
-    private final Interceptors<K, V> interceptors;
+    private final ConsumerPlugins<K, V> plugins;
+    private final ConsumerMetrics metrics;
     private final String groupId;
-    private final boolean autoCommits;
     private final Duration timeout;
     private final Patience patience = new Patience();
     private final SoleUser user = new SoleUser();
@@ -69,48 +70,36 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private KafkaConsumer(Given given, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        this.keyDeserializer = keyDeserializer != null ? keyDeserializer
-                : deserializer(given, ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, true);
-        this.valueDeserializer = valueDeserializer != null ? valueDeserializer
-                : deserializer(given, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, false);
-        List<ConsumerInterceptor<K, V>> all = new ArrayList<>();
-        for (ConsumerInterceptor<?, ?> each
-                : given.all(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, ConsumerInterceptor.class)) {
-            @SuppressWarnings("unchecked")
-            ConsumerInterceptor<K, V> typed = (ConsumerInterceptor<K, V>) each;
-            all.add(typed);
+        this.groupId = given.texts().getOrDefault(ConsumerConfig.GROUP_ID_CONFIG, "");
+        if (groupId.isEmpty() && given.has(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG)
+                && given.get(ConsumerSettings.ENABLE_AUTO_COMMIT)) {
+            throw new InvalidConfigurationException(
+                    "enable.auto.commit=true needs a group to commit for: set group.id, or leave it out.");
         }
-        this.interceptors = new Interceptors<>(all);
-        Map<String, String> texts = given.texts();
-        this.groupId = texts.getOrDefault(ConsumerConfig.GROUP_ID_CONFIG, "");
-        this.autoCommits = !groupId.isEmpty()
-                && !"false".equalsIgnoreCase(texts.get(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG));
-        String strategy = ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG;
-        List<ConsumerPartitionAssignor> assignors = given.all(strategy, ConsumerPartitionAssignor.class);
+        this.timeout = Duration.ofMillis(given.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
+        this.plugins = new ConsumerPlugins<>(given, keyDeserializer, valueDeserializer);
         try {
+            this.metrics = new ConsumerMetrics(plugins.registry, !groupId.isEmpty());
             this.engine = moldau.client.Consumer.open(
-                    null, texts, new RecordShape<>(this.keyDeserializer, this.valueDeserializer),
-                    Programs.all(assignors, groupId, this::clusterOf));
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(e.getMessage());
+                    null, given.texts(), new RecordShape<>(plugins.keyDeserializer, plugins.valueDeserializer),
+                    Programs.all(plugins.assignors, this::whoAmI, this::clusterOf), metrics);
+        } catch (RuntimeException e) {
+            plugins.close();
+            throw e instanceof IllegalArgumentException ? new ConfigException(e.getMessage()) : e;
         }
-        String timeoutMs = texts.get(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG);
-        this.timeout = Duration.ofMillis(timeoutMs == null ? TIMEOUT_MS : Long.parseLong(timeoutMs.trim()));
-        this.committing = new Committing(engine, patience);
+        this.committing = new Committing(engine, patience, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
-        this.questions = new Questions(engine.admin(), patience);
-        engine.onCommitted(interceptors::committed);
+        this.questions = new Questions(engine.admin(), patience, given);
+        engine.onCommitted(plugins.interceptors::committed);
+        engine.beforeEachWait(patience::check);
     }
 
     private Cluster clusterOf(Collection<String> topics) {
         return ClusterView.of(engine.admin().links().metadata(List.copyOf(topics), false));
     }
 
-    private static <T> Deserializer<T> deserializer(Given given, String name, boolean isKey) {
-        @SuppressWarnings("unchecked")
-        Deserializer<T> deserializer = (Deserializer<T>) given.one(name, Deserializer.class);
-        deserializer.configure(given.values(), isKey);
-        return deserializer;
+    private ConsumerGroupMetadata whoAmI() {
+        return new ConsumerGroupMetadata(groupId, engine.generation(), engine.memberId(), engine.instanceId());
     }
 
     @Override
@@ -131,7 +120,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener callback) {
-        subscribe(topics, told(callback));
+        subscribe(topics, new TypedListener(callback));
     }
 
     private void subscribe(Collection<String> topics, RebalanceListener listener) {
@@ -146,7 +135,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void subscribe(Pattern pattern, ConsumerRebalanceListener callback) {
-        subscribe(pattern, told(callback));
+        subscribe(pattern, new TypedListener(callback));
     }
 
     private void subscribe(Pattern pattern, RebalanceListener listener) {
@@ -163,7 +152,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// As above.
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
-        subscribe(pattern, told(callback));
+        subscribe(pattern, new TypedListener(callback));
     }
 
     private void subscribe(SubscriptionPattern pattern, RebalanceListener listener) {
@@ -171,31 +160,9 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(() -> selection.matching(pattern.pattern(), listener));
     }
 
-    private static RebalanceListener told(ConsumerRebalanceListener callback) {
-        if (callback == null) throw new IllegalArgumentException("RebalanceListener cannot be null");
-        return new RebalanceListener() {
-            @Override
-            public void revoked(Collection<TopicPartition> partitions) {
-                callback.onPartitionsRevoked(partitions);
-            }
-
-            @Override
-            public void assigned(Collection<TopicPartition> partitions) {
-                callback.onPartitionsAssigned(partitions);
-            }
-
-            @Override
-            public void lost(Collection<TopicPartition> partitions) {
-                callback.onPartitionsLost(partitions);
-            }
-        };
-    }
-
     @Override
     public void assign(Collection<TopicPartition> partitions) {
-        if (partitions == null) {
-            throw new IllegalArgumentException("Topic partitions collection to assign to cannot be null");
-        }
+        Selection.checkPartitions(partitions);
         user.run(() -> selection.partitions(partitions));
     }
 
@@ -214,23 +181,32 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         Duration limited = Patience.limited(timeout);
         return user.use(() -> {
             if (selection.isNothing()) {
-                throw new IllegalStateException(
-                        "Consumer is not subscribed to any topics or assigned any partitions");
+                throw new IllegalStateException("There is nothing to poll: subscribe to topics or assign partitions.");
             }
-            return take(System.nanoTime() + limited.toNanos());
+            long nowNanos = System.nanoTime();
+            metrics.polls(nowNanos);
+            return take(nowNanos + limited.toNanos(), limited);
         });
     }
 
-    private ConsumerRecords<K, V> take(long deadlineNanos) {
+    private ConsumerRecords<K, V> take(long deadlineNanos, Duration timeout) {
         var taken = new Taken<K, V>();
-        while (true) {
+        patience.check();
+        for (Duration left = timeout; engine.poll(left, taken) == 0;) {
             patience.check();
             long leftNanos = deadlineNanos - System.nanoTime();
-            if (engine.poll(Duration.ofNanos(Math.max(0, leftNanos)), taken) > 0) {
-                return interceptors.consumed(taken.records(engine));
+            if (leftNanos <= 0) return ConsumerRecords.empty();
+            left = Duration.ofMillis(Math.ceilDiv(leftNanos, 1_000_000));
+        }
+        ConsumerRecords<K, V> records = taken.records(engine);
+        try {
+            return plugins.interceptors.consumed(records);
+        } catch (Error e) {
+            // The program has not seen them, so they must not count as read.
+            for (TopicPartition each : records.partitions()) {
+                engine.seek(each, records.records(each).getFirst().offset());
             }
-            patience.check();
-            if (deadlineNanos - System.nanoTime() <= 0) return ConsumerRecords.empty();
+            throw e;
         }
     }
 
@@ -289,7 +265,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, long offset) {
-        if (offset < 0) throw new IllegalArgumentException("seek offset must not be a negative number");
+        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
         user.run(() -> engine.seek(partition, offset));
     }
 
@@ -301,13 +277,18 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @param partitions none for all that are assigned
     @Override
     public void seekToBeginning(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.seekToBeginning(partitions.isEmpty() ? engine.assignment() : partitions));
+        user.run(() -> engine.seekToBeginning(orAll(partitions)));
     }
 
     /// @param partitions none for all that are assigned
     @Override
     public void seekToEnd(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.seekToEnd(partitions.isEmpty() ? engine.assignment() : partitions));
+        user.run(() -> engine.seekToEnd(orAll(partitions)));
+    }
+
+    private Collection<TopicPartition> orAll(Collection<TopicPartition> partitions) {
+        Selection.checkPartitions(partitions);
+        return partitions.isEmpty() ? engine.assignment() : partitions;
     }
 
     @Override
@@ -317,10 +298,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public long position(TopicPartition partition, Duration timeout) {
-        return user.use(() -> {
-            patience.check();
-            return engine.position(partition, Patience.limited(timeout));
-        });
+        return user.use(() -> engine.position(partition, Patience.limited(timeout)));
     }
 
     @Override
@@ -331,8 +309,15 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @return null for those of which nothing is committed
     @Override
     public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
-        selection.needGroup();
-        return user.use(() -> questions.committed(groupId, partitions, timeout));
+        return user.use(() -> {
+            selection.needGroup();
+            long begunNanos = System.nanoTime();
+            try {
+                return questions.committed(groupId, partitions, timeout);
+            } finally {
+                metrics.askedCommitted(System.nanoTime() - begunNanos);
+            }
+        });
     }
 
     /// @throws IllegalStateException always: this client sends no telemetry
@@ -341,11 +326,19 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         throw new IllegalStateException("This client sends no telemetry, so it has no instance id.");
     }
 
-    /// None yet.
+    /// A live view, which any thread may read.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        return Map.of();
+        return plugins.registry.view();
     }
+
+    /// Does nothing, as Kafka's consumer without `enable.metrics.push`: this client sends no telemetry.
+    @Override
+    public void registerMetricForSubscription(KafkaMetric metric) {}
+
+    /// As above.
+    @Override
+    public void unregisterMetricFromSubscription(KafkaMetric metric) {}
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic) {
@@ -354,7 +347,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
-        return user.use(() -> questions.topics(List.of(topic), timeout)).partitionsForTopic(topic);
+        return user.use(() -> questions.partitions(topic, timeout));
     }
 
     @Override
@@ -364,7 +357,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<String, List<PartitionInfo>> listTopics(Duration timeout) {
-        Cluster cluster = user.use(() -> questions.topics(null, timeout));
+        Cluster cluster = user.use(() -> questions.topics(timeout));
         var all = new TreeMap<String, List<PartitionInfo>>();
         for (String each : cluster.topics()) all.put(each, cluster.partitionsForTopic(each));
         return all;
@@ -398,8 +391,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             Map<TopicPartition, Long> timestampsToSearch, Duration timeout) {
         timestampsToSearch.forEach((partition, timestamp) -> {
             if (timestamp < 0) {
-                throw new IllegalArgumentException("The target time for partition " + partition + " is " + timestamp
-                        + ". The target time cannot be negative.");
+                throw new IllegalArgumentException("A time is not negative: " + timestamp + " for " + partition);
             }
         });
         return user.use(() -> questions.offsets(timestampsToSearch, timeout));
@@ -412,7 +404,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> patience.ask(timeout, "first offsets", () -> engine.beginningOffsets(partitions)));
+        return user.use(() -> questions.edges(partitions, Admin.EARLIEST, timeout));
     }
 
     @Override
@@ -422,7 +414,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> patience.ask(timeout, "end offsets", () -> engine.endOffsets(partitions)));
+        return user.use(() -> questions.edges(partitions, Admin.LATEST, timeout));
     }
 
     @Override
@@ -435,7 +427,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     public ConsumerGroupMetadata groupMetadata() {
         return user.use(() -> {
             selection.needGroup();
-            return new ConsumerGroupMetadata(groupId, engine.generation(), engine.memberId(), engine.instanceId());
+            return whoAmI();
         });
     }
 
@@ -449,7 +441,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     public void enforceRebalance(String reason) {
         user.run(() -> {
             if (!selection.isByGroup()) {
-                throw new IllegalStateException("Tried to force a rebalance but consumer does not have a group.");
+                throw new IllegalStateException("Only a member of a group can ask for a rebalance: subscribe first.");
             }
             engine.rejoin();
         });
@@ -465,7 +457,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close() {
-        close(CloseOptions.timeout(Duration.ofSeconds(30)));
+        close(CLOSE_TIMEOUT);
     }
 
     @Override
@@ -473,23 +465,22 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         close(CloseOptions.timeout(timeout));
     }
 
-    /// Commits if offsets are committed by themselves, leaves the group unless told otherwise, and lets go.
+    /// Commits if offsets are committed by themselves, tells the listener, leaves the group unless told otherwise, and
+    /// lets go. No [#wakeup] reaches into it or into what it calls.
     @Override
     public void close(CloseOptions option) {
         if (user.isClosed()) return;
-        Duration limited = Patience.limited(option.timeout().orElse(Duration.ofSeconds(30)));
+        Duration limited = Patience.limited(option.timeout().orElse(CLOSE_TIMEOUT));
         user.run(() -> {
-            engine.awaitCommits(limited);
-            if (option.groupMembershipOperation() == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP) {
-                if (autoCommits) committing.quietly(limited);
-                engine.closeInGroup();
-            } else {
-                engine.close();
+            // A listener or a callback may call this again from within.
+            if (!patience.stopWaking()) return;
+            try {
+                engine.close(limited, option.groupMembershipOperation());
+            } finally {
+                user.close();
+                plugins.close();
             }
-            user.close();
+            Patience.checkInterrupt();
         });
-        interceptors.close();
-        keyDeserializer.close();
-        valueDeserializer.close();
     }
 }

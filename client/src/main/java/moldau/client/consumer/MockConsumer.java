@@ -21,6 +21,7 @@ import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.WakeupException;
+import moldau.client.common.metrics.KafkaMetric;
 
 /// A consumer for tests, which reads what the test gives it, on the partitions that the test assigns. Not for many
 /// threads, except for [#wakeup].
@@ -36,7 +37,11 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     private final Set<TopicPartition> assigned = new HashSet<>();
     private final Set<TopicPartition> paused = new HashSet<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    /// Where partitions go on that were told to seek to an end, which the test may say later.
+    private final Map<TopicPartition, String> resets = new HashMap<>();
+    private final List<KafkaMetric> addedMetrics = new ArrayList<>();
     private Set<String> topics = Set.of();
+    private Selection.By by = Selection.By.NOTHING;
     private ConsumerRebalanceListener listener;
     private KafkaException pollException;
     private KafkaException offsetsException;
@@ -44,7 +49,6 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     private Duration lastPollTimeout;
     private long maxPollRecords = Long.MAX_VALUE;
     private int timeouts;
-    private boolean isManual;
     private boolean shouldRebalance;
     private boolean closed;
     private volatile boolean woken;
@@ -54,8 +58,14 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         this.offsetReset = offsetResetStrategy;
     }
 
+    /// @deprecated Say it as `auto.offset.reset` does.
+    @Deprecated
+    public MockConsumer(OffsetResetStrategy offsetResetStrategy) {
+        this(offsetResetStrategy.toString());
+    }
+
     private void check() {
-        if (closed) throw new IllegalStateException("This consumer has already been closed.");
+        if (closed) throw new IllegalStateException("The consumer is closed: make a new one.");
     }
 
     @Override
@@ -87,6 +97,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         assigned.clear();
         assigned.addAll(now);
         positions.keySet().retainAll(assigned);
+        resets.keySet().retainAll(assigned);
         paused.retainAll(assigned);
         records.keySet().retainAll(assigned);
     }
@@ -98,53 +109,59 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public synchronized void subscribe(Collection<String> topics) {
-        subscribe(topics, null);
+        become(Selection.By.TOPICS, null);
+        this.topics = Set.copyOf(topics);
     }
 
     @Override
     public synchronized void subscribe(Collection<String> topics, ConsumerRebalanceListener callback) {
-        check();
+        become(Selection.By.TOPICS, TypedListener.needed(callback));
         this.topics = Set.copyOf(topics);
-        become(callback);
     }
 
-    private void become(ConsumerRebalanceListener callback) {
-        if (isManual) {
-            throw new IllegalStateException(
-                    "Subscription to topics, partitions and pattern are mutually exclusive");
-        }
+    private void become(Selection.By wanted, ConsumerRebalanceListener callback) {
+        check();
+        if (by != Selection.By.NOTHING && by != wanted) throw Selection.mixed();
+        by = wanted;
         listener = callback;
-        hold(List.of());
     }
 
+    /// Assigns all partitions of the topics that match.
     @Override
     public synchronized void subscribe(Pattern pattern) {
-        subscribe(pattern, null);
+        become(Selection.By.PATTERN, null);
+        topics = Set.copyOf(partitions.keySet().stream().filter(pattern.asMatchPredicate()).toList());
+        hold(topics.stream().flatMap(topic -> partitions.get(topic).stream()
+                .map(each -> new TopicPartition(topic, each.partition()))).toList());
     }
 
     @Override
     public synchronized void subscribe(Pattern pattern, ConsumerRebalanceListener callback) {
-        check();
-        become(callback);
-        var found = new HashSet<String>();
-        for (String each : partitions.keySet()) if (pattern.matcher(each).matches()) found.add(each);
-        topics = Set.copyOf(found);
+        TypedListener.needed(callback);
+        subscribe(pattern);
+        listener = callback;
     }
 
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
-        subscribe(Pattern.compile(pattern.pattern()), callback);
+        matching(pattern, TypedListener.needed(callback));
     }
 
     @Override
     public void subscribe(SubscriptionPattern pattern) {
-        subscribe(pattern, null);
+        matching(pattern, null);
+    }
+
+    private synchronized void matching(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
+        Selection.checkPattern(pattern == null ? null : pattern.pattern());
+        become(Selection.By.EXPRESSION, callback);
+        topics = Set.copyOf(partitions.keySet().stream().filter(each -> each.matches(pattern.pattern())).toList());
     }
 
     @Override
     public synchronized void assign(Collection<TopicPartition> partitions) {
-        check();
-        isManual = !partitions.isEmpty();
+        become(Selection.By.PARTITIONS, null);
+        if (partitions.isEmpty()) by = Selection.By.NOTHING;
         hold(partitions);
     }
 
@@ -153,7 +170,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         check();
         committed.clear();
         topics = Set.of();
-        isManual = false;
+        by = Selection.By.NOTHING;
         hold(List.of());
     }
 
@@ -190,6 +207,9 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         long position = found(partition);
         var taken = new ArrayList<ConsumerRecord<K, V>>();
         var here = records.getOrDefault(partition, new ArrayList<>()).iterator();
+        if (here.hasNext() && position < beginnings.getOrDefault(partition, position)) {
+            throw new OffsetOutOfRangeException(Map.of(partition, position));
+        }
         while (here.hasNext() && taken.size() < countMax) {
             ConsumerRecord<K, V> each = here.next();
             if (each.offset() < position) continue;
@@ -207,8 +227,8 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         Long known = positions.get(partition);
         if (known != null) return known;
         OffsetAndMetadata last = committed.get(partition);
-        if (last != null) return last.offset();
-        return switch (offsetReset.split(":")[0]) {
+        if (last != null && !resets.containsKey(partition)) return last.offset();
+        return switch (resets.getOrDefault(partition, offsetReset).split(":")[0]) {
             case "earliest" -> needed(beginnings, partition, "beginning");
             case "latest" -> needed(ends, partition, "end");
             case "by_duration" -> needed(durations, partition, "duration");
@@ -219,8 +239,8 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     private static long needed(Map<TopicPartition, Long> offsets, TopicPartition partition, String what) {
         Long offset = offsets.get(partition);
         if (offset == null) {
-            throw new IllegalStateException("MockConsumer didn't have " + what + " offset for " + partition
-                    + " specified, but tried to seek there");
+            throw new IllegalStateException("The mock knows no " + what + " offset of " + partition
+                    + ": the test has to update it first.");
         }
         return offset;
     }
@@ -231,16 +251,13 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     public synchronized void addRecord(ConsumerRecord<K, V> record) {
         check();
         var partition = new TopicPartition(record.topic(), record.partition());
-        if (!assigned.contains(partition)) {
-            throw new IllegalStateException(
-                    "Cannot add records for a partition that is not assigned to the consumer");
-        }
+        mustBeAssigned(partition);
         records.computeIfAbsent(partition, _ -> new ArrayList<>()).add(record);
         ends.merge(partition, record.offset() + 1, Math::max);
     }
 
     public synchronized void setMaxPollRecords(long maxPollRecords) {
-        if (maxPollRecords < 1) throw new IllegalArgumentException("MaxPollRecords must be strictly superior to 0");
+        if (maxPollRecords < 1) throw new IllegalArgumentException("A poll returns at least one record.");
         this.maxPollRecords = maxPollRecords;
     }
 
@@ -297,14 +314,14 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     @Override
     public synchronized void seek(TopicPartition partition, long offset) {
         check();
-        if (offset < 0) throw new IllegalArgumentException("seek offset must not be a negative number");
+        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
         mustBeAssigned(partition);
         positions.put(partition, offset);
     }
 
     private void mustBeAssigned(TopicPartition partition) {
         if (assigned.contains(partition)) return;
-        throw new IllegalStateException("No current assignment for partition " + partition);
+        throw new IllegalStateException(partition + " is not assigned to this consumer");
     }
 
     @Override
@@ -340,8 +357,15 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public synchronized void seekToBeginning(Collection<TopicPartition> partitions) {
+        reset(partitions, "earliest");
+    }
+
+    private void reset(Collection<TopicPartition> partitions, String where) {
+        check();
         for (TopicPartition each : partitions.isEmpty() ? assignment() : partitions) {
-            seek(each, needed(beginnings, each, "beginning"));
+            mustBeAssigned(each);
+            positions.remove(each);
+            resets.put(each, where);
         }
     }
 
@@ -352,7 +376,9 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     @Override
     public synchronized void seekToEnd(Collection<TopicPartition> partitions) {
         for (TopicPartition each : partitions.isEmpty() ? assignment() : partitions) {
-            seek(each, needed(ends, each, "end"));
+            // Records that are added later move the end, and have to be read.
+            if (ends.containsKey(each)) seek(each, ends.get(each));
+            else reset(List.of(each), "latest");
         }
     }
 
@@ -389,6 +415,20 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     public synchronized Map<MetricName, ? extends Metric> metrics() {
         check();
         return Map.of();
+    }
+
+    @Override
+    public synchronized void registerMetricForSubscription(KafkaMetric metric) {
+        addedMetrics.add(metric);
+    }
+
+    @Override
+    public synchronized void unregisterMetricFromSubscription(KafkaMetric metric) {
+        addedMetrics.remove(metric);
+    }
+
+    public synchronized List<KafkaMetric> addedMetrics() {
+        return List.copyOf(addedMetrics);
     }
 
     @Override

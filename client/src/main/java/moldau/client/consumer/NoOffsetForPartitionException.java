@@ -1,6 +1,8 @@
 package moldau.client.consumer;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 import moldau.client.TopicPartition;
 
@@ -8,7 +10,7 @@ import moldau.client.TopicPartition;
 public class NoOffsetForPartitionException extends InvalidOffsetException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Set<TopicPartition> partitions;
+    private final HashSet<TopicPartition> partitions;
 
     public NoOffsetForPartitionException(TopicPartition partition) {
         this(Set.of(partition));
@@ -17,11 +19,11 @@ public class NoOffsetForPartitionException extends InvalidOffsetException {
     public NoOffsetForPartitionException(Collection<TopicPartition> partitions) {
         super("No offset is committed for " + partitions + " and auto.offset.reset is none. Set it"
                 + " to earliest or latest, or commit an offset with kafka-consumer-groups.sh.");
-        this.partitions = Set.copyOf(partitions);
+        this.partitions = new HashSet<>(partitions);
     }
 
     @Override
     public Set<TopicPartition> partitions() {
-        return partitions == null ? Set.of() : partitions;
+        return partitions == null ? Set.of() : Collections.unmodifiableSet(partitions);
     }
 }

@@ -6,7 +6,10 @@ import java.util.Optional;
 
 /// An offset that a group commits, with a text of its own choice.
 public class OffsetAndMetadata implements Serializable {
-    private static final long serialVersionUID = 1L;
+    /// Under Apache's package name it reads what Apache's class has written, and under ours what ours has.
+    @SuppressWarnings("serial")
+    private static final long serialVersionUID =
+            OffsetAndMetadata.class.getName().startsWith("org.") ? 2019555404968089681L : 1L;
 
     private final long offset;
     private final String metadata;
@@ -43,17 +46,17 @@ public class OffsetAndMetadata implements Serializable {
     @Override
     public boolean equals(Object other) {
         return this == other || other instanceof OffsetAndMetadata that && offset == that.offset
-                && metadata.equals(that.metadata) && Objects.equals(leaderEpoch, that.leaderEpoch);
+                && metadata.equals(that.metadata) && leaderEpoch().equals(that.leaderEpoch());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(offset, leaderEpoch, metadata);
+        return Objects.hash(offset, leaderEpoch().orElse(null), metadata);
     }
 
     @Override
     public String toString() {
-        return "OffsetAndMetadata{offset=" + offset + ", leaderEpoch=" + leaderEpoch
+        return "OffsetAndMetadata{offset=" + offset + ", leaderEpoch=" + leaderEpoch().orElse(null)
                 + ", metadata='" + metadata + "'}";
     }
 }

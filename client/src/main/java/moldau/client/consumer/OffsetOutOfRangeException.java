@@ -1,5 +1,7 @@
 package moldau.client.consumer;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.TopicPartition;
@@ -9,7 +11,7 @@ import moldau.client.TopicPartition;
 public class OffsetOutOfRangeException extends InvalidOffsetException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Map<TopicPartition, Long> offsets;
+    private final HashMap<TopicPartition, Long> offsets;
 
     public OffsetOutOfRangeException(Map<TopicPartition, Long> offsetOutOfRangePartitions) {
         this("These offsets are not in the log, and auto.offset.reset is none: "
@@ -19,11 +21,11 @@ public class OffsetOutOfRangeException extends InvalidOffsetException {
     public OffsetOutOfRangeException(
             String message, Map<TopicPartition, Long> offsetOutOfRangePartitions) {
         super(message);
-        this.offsets = Map.copyOf(offsetOutOfRangePartitions);
+        this.offsets = new HashMap<>(offsetOutOfRangePartitions);
     }
 
     public Map<TopicPartition, Long> offsetOutOfRangePartitions() {
-        return offsets == null ? Map.of() : offsets;
+        return offsets == null ? Map.of() : Collections.unmodifiableMap(offsets);
     }
 
     @Override

@@ -5,58 +5,78 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.WakeupException;
+import moldau.client.engine.group.CoordinatorFinder;
 
 /// How long the thread of a consumer waits: until there is an answer, the time is over, or another thread
 /// wakes it.
 final class Patience {
     /// Longer than anybody waits, and short enough to be added to the clock.
     private static final Duration FOREVER = Duration.ofDays(36_500);
+    private static final long AGAIN_MS = 100;
 
     private volatile boolean isWoken;
+    private volatile boolean isDeaf;
     private volatile CompletableFuture<?> awaited;
 
     static Duration limited(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("Timeout must not be negative");
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is not negative: " + timeout);
         return timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
     }
 
     /// Callable from any thread.
     void wake() {
+        if (isDeaf) return;
         isWoken = true;
         CompletableFuture<?> waiting = awaited;
         if (waiting != null) waiting.completeExceptionally(new WakeupException());
     }
 
+    /// No wakeup counts any more, neither an earlier one nor a later.
+    ///
+    /// @return false if that was so already
+    boolean stopWaking() {
+        boolean wasDeaf = isDeaf;
+        isDeaf = true;
+        return !wasDeaf;
+    }
+
     /// @throws WakeupException once for each time that it was woken
+    /// @throws InterruptException if the thread is interrupted
     void check() {
-        if (!isWoken) return;
+        checkInterrupt();
+        if (!isWoken || isDeaf) return;
         isWoken = false;
         throw new WakeupException();
     }
 
-    /// Asks something that blocks, elsewhere, and waits here.
+    static void checkInterrupt() {
+        if (!Thread.currentThread().isInterrupted()) return;
+        throw new InterruptException("The consumer's thread is interrupted.");
+    }
+
+    /// Asks something that blocks, elsewhere, and waits here. What fails for now is asked again while there is time.
     <A> A ask(Duration timeout, String what, Supplier<A> question) {
+        long timeoutMs = limited(timeout).toMillis();
         var answer = new CompletableFuture<A>();
+        var lastFailure = new AtomicReference<RuntimeException>();
+        Thread asker = Thread.ofVirtual().unstarted(() -> insist(question, answer, lastFailure));
         awaited = answer;
         try {
             check();
-            Thread.ofVirtual().start(() -> {
-                try {
-                    answer.complete(question.get());
-                } catch (RuntimeException e) {
-                    answer.completeExceptionally(e);
-                }
-            });
-            return answer.get(limited(timeout).toMillis(), TimeUnit.MILLISECONDS);
+            asker.start();
+            return answer.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new moldau.client.common.errors.TimeoutException(
-                    "Failed to get " + what + " within " + timeout.toMillis() + " ms");
+            RuntimeException why = lastFailure.get();
+            throw new moldau.client.common.errors.TimeoutException("The cluster did not tell " + what + " within "
+                    + timeoutMs + " ms" + (why == null ? "." : ": " + why.getMessage()), why);
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (ExecutionException e) {
@@ -64,6 +84,21 @@ final class Patience {
             throw translated(e.getCause());
         } finally {
             awaited = null;
+            answer.cancel(false);
+            asker.interrupt();
+        }
+    }
+
+    private static <A> void insist(
+            Supplier<A> question, CompletableFuture<A> answer, AtomicReference<RuntimeException> lastFailure) {
+        while (!answer.isDone()) {
+            try {
+                answer.complete(question.get());
+            } catch (RuntimeException | Error e) {
+                if (CoordinatorFinder.passes(e)) lastFailure.set((RuntimeException) e);
+                else answer.completeExceptionally(e);
+                if (!answer.isDone()) LockSupport.parkNanos(AGAIN_MS * 1_000_000);
+            }
         }
     }
 

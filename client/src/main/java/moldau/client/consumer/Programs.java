@@ -10,28 +10,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import moldau.client.Assignor;
 import moldau.client.common.Cluster;
 
 /// A program's own way of sharing out, as the client below wants it.
 final class Programs implements Assignor {
     private final ConsumerPartitionAssignor assignor;
-    private final String groupId;
+    private final Supplier<ConsumerGroupMetadata> member;
     private final Function<Collection<String>, Cluster> clusters;
 
     /// @param clusters tells of topics; may block
-    private Programs(
-            ConsumerPartitionAssignor assignor, String groupId, Function<Collection<String>, Cluster> clusters) {
+    private Programs(ConsumerPartitionAssignor assignor, Supplier<ConsumerGroupMetadata> member,
+            Function<Collection<String>, Cluster> clusters) {
         this.assignor = assignor;
-        this.groupId = groupId;
+        this.member = member;
         this.clusters = clusters;
     }
 
-    static List<Assignor> all(List<ConsumerPartitionAssignor> assignors, String groupId,
+    static List<Assignor> all(List<ConsumerPartitionAssignor> assignors, Supplier<ConsumerGroupMetadata> member,
             Function<Collection<String>, Cluster> clusters) {
         var all = new ArrayList<Assignor>();
         for (ConsumerPartitionAssignor each : assignors) {
-            all.add(each instanceof BuiltIn ours ? ours.assignor() : new Programs(each, groupId, clusters));
+            // A program's class that extends one of ours may do anything in another way.
+            boolean isOurs = each.getClass().getSuperclass() == BuiltIn.class;
+            all.add(isOurs ? ((BuiltIn) each).assignor() : new Programs(each, member, clusters));
         }
         return all;
     }
@@ -82,7 +85,6 @@ final class Programs implements Assignor {
     @Override
     public void assigned(Share share, int generation) {
         assignor.onAssignment(new ConsumerPartitionAssignor.Assignment(share.partitions(),
-                share.userData() == null ? null : ByteBuffer.wrap(share.userData())),
-                new ConsumerGroupMetadata(groupId, generation, "", Optional.empty()));
+                share.userData() == null ? null : ByteBuffer.wrap(share.userData())), member.get());
     }
 }

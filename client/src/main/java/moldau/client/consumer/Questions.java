@@ -1,6 +1,7 @@
 package moldau.client.consumer;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,20 +11,30 @@ import moldau.client.Admin;
 import moldau.client.ClusterView;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
+import moldau.client.common.PartitionInfo;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.config.Given;
+import moldau.client.engine.consumer.TopicRefusal;
+import moldau.wire.Errors;
 
 /// What a consumer asks the cluster. The answers do not depend on what it reads.
 final class Questions {
     private final Admin admin;
     private final Patience patience;
+    private final byte isolation;
+    private final boolean makesTopics;
 
-    Questions(Admin admin, Patience patience) {
+    Questions(Admin admin, Patience patience, Given given) {
         this.admin = admin;
         this.patience = patience;
+        this.isolation = (byte) (given.get(ConsumerSettings.ISOLATION_LEVEL).equals("read_committed") ? 1 : 0);
+        this.makesTopics = given.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS);
     }
 
     /// @return null for those of which nothing is committed
     Map<TopicPartition, OffsetAndMetadata> committed(
             String groupId, Set<TopicPartition> partitions, Duration timeout) {
+        if (partitions.isEmpty()) return Map.of();
         var all = patience.ask(timeout, "committed offsets", () -> admin.groups().committedStable(groupId));
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (TopicPartition each : partitions) {
@@ -36,19 +47,51 @@ final class Questions {
 
     /// The first records as late as the times given; null where there is none.
     Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> times, Duration timeout) {
-        var positions = patience.ask(timeout, "offsets by times", () -> admin.offsets(times));
         var found = new HashMap<TopicPartition, OffsetAndTimestamp>();
+        for (TopicPartition each : times.keySet()) found.put(each, null);
+        var positions = positions(times, timeout, "offsets by times");
         positions.forEach((partition, at) -> found.put(partition, at.offset() < 0 ? null
                 : new OffsetAndTimestamp(at.offset(), at.timestampMs(), epoch(at.leaderEpoch()))));
         return found;
+    }
+
+    /// @param edge [Admin#EARLIEST] or [Admin#LATEST]
+    Map<TopicPartition, Long> edges(Collection<TopicPartition> partitions, long edge, Duration timeout) {
+        var wanted = new HashMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) wanted.put(each, edge);
+        var found = new HashMap<TopicPartition, Long>();
+        positions(wanted, timeout, edge == Admin.EARLIEST ? "first offsets" : "end offsets")
+                .forEach((partition, at) -> found.put(partition, at.offset()));
+        return found;
+    }
+
+    /// Who gives no time at all is told of nothing, and does not fail.
+    private Map<TopicPartition, Admin.Position> positions(
+            Map<TopicPartition, Long> wanted, Duration timeout, String what) {
+        if (wanted.isEmpty() || timeout.isZero()) return Map.of();
+        Map<TopicPartition, Long> copy = Map.copyOf(wanted);
+        return patience.ask(timeout, what, () -> admin.offsets(copy, isolation));
     }
 
     private static Optional<Integer> epoch(int epoch) {
         return epoch < 0 ? Optional.empty() : Optional.of(epoch);
     }
 
-    /// @param topics null for all
-    Cluster topics(List<String> topics, Duration timeout) {
-        return patience.ask(timeout, "topic metadata", () -> ClusterView.of(admin.links().metadata(topics, false)));
+    Cluster topics(Duration timeout) {
+        return patience.ask(timeout, "its topics", () -> ClusterView.of(admin.links().metadata(null, false)));
+    }
+
+    /// @return empty if there is no such topic
+    List<PartitionInfo> partitions(String topic, Duration timeout) {
+        return patience.ask(timeout, "the partitions of " + topic, () -> {
+            var answer = admin.links().metadata(List.of(topic), makesTopics);
+            for (var each : answer.topics()) {
+                short error = each.errorCode();
+                if (error != Errors.NONE && error != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                    throw TopicRefusal.of(error, topic);
+                }
+            }
+            return ClusterView.of(answer).partitionsForTopic(topic);
+        });
     }
 }

@@ -4,6 +4,8 @@ import moldau.client.Assignor;
 
 /// Gives each member consecutive partitions of each topic.
 public class RangeAssignor extends BuiltIn {
+    public static final String RANGE_ASSIGNOR_NAME = "range";
+
     public RangeAssignor() {
         super(Assignor.range());
     }

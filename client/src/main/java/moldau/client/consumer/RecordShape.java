@@ -1,6 +1,7 @@
 package moldau.client.consumer;
 
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.Optional;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
@@ -52,7 +53,7 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
             if (at.hasValue()) {
                 value = valueDeserializer.deserialize(topic, headers, lendsValues ? at.value() : wrap(at.valueBytes()));
             }
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             throw unreadable(part, partition, batch, at, headers, e);
         }
         return new ConsumerRecord<>(partition.topic(), partition.partition(), at.offset(), at.timestamp(),
@@ -78,11 +79,12 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     }
 
     private static RecordDeserializationException unreadable(DeserializationExceptionOrigin part,
-            TopicPartition partition, Batch batch, Records at, Headers headers, RuntimeException why) {
+            TopicPartition partition, Batch batch, Records at, Headers headers, Exception why) {
         return new RecordDeserializationException(part, partition, at.offset(), at.timestamp(), type(batch),
-                wrap(at.keyBytes()), wrap(at.valueBytes()), headers, "Error deserializing " + part + " for partition "
-                + partition + " at offset " + at.offset()
-                + ". If needed, please seek past the record to continue consumption.", why);
+                wrap(at.keyBytes()), wrap(at.valueBytes()), headers, "The "
+                + part.name().toLowerCase(Locale.ROOT) + " at offset " + at.offset() + " of " + partition
+                + " cannot be deserialized. Each poll tries it again; to go on without it, seek to offset "
+                + (at.offset() + 1) + ".", why);
     }
 
     private static ByteBuffer wrap(byte[] bytes) {

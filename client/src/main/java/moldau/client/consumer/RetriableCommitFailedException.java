@@ -7,8 +7,7 @@ public class RetriableCommitFailedException extends RetriableException {
     private static final long serialVersionUID = 1L;
 
     public RetriableCommitFailedException(Throwable cause) {
-        this("Offset commit failed with a retriable exception. You should retry committing the latest"
-                + " consumed offsets.", cause);
+        this("The offsets were not committed, for a reason that may pass: commit the newest ones again.", cause);
     }
 
     public RetriableCommitFailedException(String message) {

@@ -1,7 +1,6 @@
 package moldau.client.consumer;
 
 import java.util.Collection;
-import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
@@ -14,11 +13,12 @@ final class Selection {
     private final boolean hasGroup;
     private By by = By.NOTHING;
 
-    private enum By {
+    enum By {
         NOTHING,
         PARTITIONS,
         TOPICS,
-        PATTERN
+        PATTERN,
+        EXPRESSION
     }
 
     Selection(moldau.client.Consumer engine, boolean hasGroup) {
@@ -27,25 +27,36 @@ final class Selection {
     }
 
     static void checkTopics(Collection<String> topics) {
-        if (topics == null) throw new IllegalArgumentException("Topic collection to subscribe to cannot be null");
+        if (topics == null) throw new IllegalArgumentException("The topics are null: give none to read nothing.");
         for (String each : topics) {
-            if (each == null || each.isBlank()) {
-                throw new IllegalArgumentException(
-                        "Topic collection to subscribe to cannot contain null or empty topic");
+            if (each == null || each.isBlank()) throw new IllegalArgumentException("A topic has no name: " + topics);
+        }
+    }
+
+    static void checkPartitions(Collection<TopicPartition> partitions) {
+        if (partitions == null) throw new IllegalArgumentException("The partitions are null: give an empty list.");
+        for (TopicPartition each : partitions) {
+            if (each == null || each.topic() == null || each.topic().isBlank()) {
+                throw new IllegalArgumentException("A partition has no topic: " + partitions);
             }
         }
     }
 
     static void checkPattern(String pattern) {
         if (pattern != null && !pattern.isEmpty()) return;
-        throw new IllegalArgumentException("Topic pattern to subscribe to cannot be "
-                + (pattern == null ? "null" : "empty"));
+        throw new IllegalArgumentException("The pattern is " + (pattern == null ? "null" : "empty")
+                + ", so no topic would match: .* matches all.");
+    }
+
+    /// For one who reads in one way and asks for another.
+    static IllegalStateException mixed() {
+        return new IllegalStateException("A consumer reads by topics, by a pattern or by assigned partitions, never in"
+                + " two of these ways: unsubscribe first.");
     }
 
     void needGroup() {
         if (hasGroup) return;
-        throw new InvalidGroupIdException("To use the group management or offset commit APIs, you must"
-                + " provide a valid " + ConsumerConfig.GROUP_ID_CONFIG + " in the consumer configuration.");
+        throw new InvalidGroupIdException("Subscribing and committing need a group: set group.id.");
     }
 
     boolean isNothing() {
@@ -53,7 +64,7 @@ final class Selection {
     }
 
     boolean isByGroup() {
-        return by == By.TOPICS || by == By.PATTERN;
+        return by != By.NOTHING && by != By.PARTITIONS;
     }
 
     /// @param topics none to read nothing
@@ -64,22 +75,19 @@ final class Selection {
             nothing();
             return;
         }
-        become(By.TOPICS);
-        engine.subscribe(Set.copyOf(topics), orNone(listener));
+        become(By.TOPICS, () -> engine.subscribe(topics, orNone(listener)));
     }
 
     /// Topics that match here.
     void pattern(Pattern pattern, RebalanceListener listener) {
         needGroup();
-        become(By.PATTERN);
-        engine.subscribe(pattern, orNone(listener));
+        become(By.PATTERN, () -> engine.subscribe(pattern, orNone(listener)));
     }
 
     /// Topics that match at the broker.
     void matching(String pattern, RebalanceListener listener) {
         needGroup();
-        become(By.PATTERN);
-        engine.subscribeMatching(pattern, orNone(listener));
+        become(By.EXPRESSION, () -> engine.subscribeMatching(pattern, orNone(listener)));
     }
 
     /// @param partitions none to read nothing
@@ -88,20 +96,20 @@ final class Selection {
             nothing();
             return;
         }
-        become(By.PARTITIONS);
-        engine.assign(partitions);
+        become(By.PARTITIONS, () -> engine.assign(partitions));
     }
 
     void nothing() {
-        engine.unsubscribe();
-        by = By.NOTHING;
+        try {
+            engine.unsubscribe();
+        } finally {
+            by = By.NOTHING;
+        }
     }
 
-    private void become(By wanted) {
-        if (by != By.NOTHING && by != wanted) {
-            throw new IllegalStateException(
-                    "Subscription to topics, partitions and pattern are mutually exclusive");
-        }
+    private void become(By wanted, Runnable how) {
+        if (by != By.NOTHING && by != wanted) throw mixed();
+        how.run();
         by = wanted;
     }
 

@@ -11,18 +11,18 @@ import moldau.client.common.errors.Translation;
 final class SoleUser {
     private final AtomicReference<Thread> user = new AtomicReference<>();
     private int uses;
-    private boolean closed;
+    private volatile boolean closed;
 
     /// Runs a step of the one thread that may use the consumer now. A listener may come back from within.
     <A> A use(Supplier<A> step) {
         Thread current = Thread.currentThread();
         if (user.get() != current && !user.compareAndSet(null, current)) {
-            throw new ConcurrentModificationException("KafkaConsumer is not safe for multi-threaded access."
-                    + " It is used by " + user.get() + " now; only wakeup() may come from another thread.");
+            throw new ConcurrentModificationException("A consumer is for one thread at a time, and " + user.get()
+                    + " uses this one now. Only wakeup() may come from another.");
         }
         uses++;
         try {
-            if (closed) throw new IllegalStateException("This consumer has already been closed.");
+            if (closed) throw new IllegalStateException("The consumer is closed: make a new one.");
             return step.get();
         } catch (Refused | Unreachable e) {
             throw Translation.of(e);

@@ -194,7 +194,7 @@ public final class Records implements AutoCloseable {
     }
 
     /// Bytes of the record, but for those that say how many they are.
-    int size() {
+    public int size() {
         return size;
     }
 

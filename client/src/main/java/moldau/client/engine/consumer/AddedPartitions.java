@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.ConsumerInbox;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 
@@ -15,7 +15,7 @@ import moldau.client.net.Links;
 public final class AddedPartitions {
     private final Links links;
     private final Leaders leaders;
-    private final LinkedBlockingQueue<Runnable> inbox;
+    private final ConsumerInbox inbox;
     private final long everyMs;
     private final Consumer<List<TopicPartition>> found;
     /// How many partitions were seen, by topic.
@@ -25,7 +25,7 @@ public final class AddedPartitions {
 
     /// @param inbox where answers are put for the consumer's thread
     /// @param found is told of what was added
-    public AddedPartitions(Links links, Leaders leaders, LinkedBlockingQueue<Runnable> inbox, long everyMs,
+    public AddedPartitions(Links links, Leaders leaders, ConsumerInbox inbox, long everyMs,
             Consumer<List<TopicPartition>> found) {
         this.links = links;
         this.leaders = leaders;
@@ -47,7 +47,7 @@ public final class AddedPartitions {
     public void look() {
         if (seen.isEmpty() || isAsked || links.nowMs() - askedMs < everyMs) return;
         isAsked = true;
-        leaders.look(List.copyOf(seen.keySet())).whenComplete((_, _) -> inbox.add(this::compare));
+        leaders.look(List.copyOf(seen.keySet())).whenComplete((_, _) -> inbox.addForPoll(this::compare));
     }
 
     private void compare() {

@@ -36,8 +36,13 @@ public final class FetchedBatches<R> {
     private long[] offsets = new long[16];
     private int next;
     /// Why the record after those has no shape; null if there is none such.
-    private RuntimeException shapeless;
+    private Throwable shapeless;
     private long shapelessOffset;
+    private boolean isToShapeAgain;
+    /// Of the whole batches that came.
+    private long size;
+    private long recordCount;
+    private long bytesOpened;
     private int leaderEpoch = ReadPosition.NO_EPOCH;
     private long position;
     private long positionAfterOpened;
@@ -61,16 +66,43 @@ public final class FetchedBatches<R> {
         this.batches = new Batches().over(bytes);
     }
 
-    private static long end(ByteBuffer bytes, long startOffset) {
+    private long end(ByteBuffer bytes, long startOffset) {
         long end = startOffset;
         var scan = new Batches().over(bytes.duplicate());
         try {
-            while (scan.next()) end = Math.max(end, scan.batch().nextOffset());
+            while (scan.next()) {
+                Batch batch = scan.batch();
+                end = Math.max(end, batch.nextOffset());
+                size += batch.size();
+                if (!batch.isLegacy() && !batch.isControl()) recordCount += batch.recordCount();
+            }
         } catch (Malformed _) {
             // Whoever comes to it is told so.
             end = Math.max(end, startOffset + 1);
         }
         return end;
+    }
+
+    long size() {
+        return size;
+    }
+
+    long recordCount() {
+        return recordCount;
+    }
+
+    /// The size of the records that were unpacked since this was last asked.
+    long takeBytesOpened() {
+        long bytes = bytesOpened;
+        bytesOpened = 0;
+        return bytes;
+    }
+
+    /// Gives the record that had no shape another chance: what failed, such as a registry of schemas, may be back.
+    void shapeAgain() {
+        assert shapeless != null && next == opened.size() : "nothing stands in the way";
+        shapeless = null;
+        isToShapeAgain = true;
     }
 
     /// Where to fetch on.
@@ -91,13 +123,19 @@ public final class FetchedBatches<R> {
                 position = shapelessOffset;
                 throw new Shapeless(shapeless);
             }
-            position = positionAfterOpened;
             opened.clear();
             next = 0;
+            if (isToShapeAgain) {
+                isToShapeAgain = false;
+                read(batches.batch(), shapelessOffset, records);
+                continue;
+            }
+            position = positionAfterOpened;
             if (!nextBatch()) return null;
             open(batches.batch(), records);
         }
         R record = opened.get(next);
+        assert offsets[next] >= position : "offset " + offsets[next] + " of " + partition + " would come twice";
         boolean isLast = next == opened.size() - 1 && shapeless == null;
         position = isLast ? positionAfterOpened : offsets[next] + 1;
         next++;
@@ -113,11 +151,8 @@ public final class FetchedBatches<R> {
     static final class Shapeless extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        final RuntimeException why;
-
-        private Shapeless(RuntimeException why) {
+        private Shapeless(Throwable why) {
             super(why.getMessage(), why, false, false);
-            this.why = why;
         }
     }
 
@@ -143,6 +178,12 @@ public final class FetchedBatches<R> {
         }
         if (isLeftOut(batch, records)) return;
         leaderEpoch = batch.leaderEpoch();
+        read(batch, startOffset, records);
+    }
+
+    /// Gives the records of a batch their shape, from an offset on.
+    private void read(Batch batch, long from, Records records) {
+        assert opened.isEmpty() : "records of the batch before are left";
         try {
             records.over(batch);
             long least = batch.baseOffset();
@@ -152,7 +193,7 @@ public final class FetchedBatches<R> {
                     throw corrupt(batch, "a record of it at offset " + offset);
                 }
                 least = offset + 1;
-                if (offset >= startOffset && !open(batch, offset, records)) return;
+                if (offset >= from && !open(batch, offset, records)) return;
             }
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());
@@ -193,7 +234,7 @@ public final class FetchedBatches<R> {
             record = shape.of(partition, batch, at);
         } catch (Malformed e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             shapeless = e;
             shapelessOffset = offset;
             return false;
@@ -202,6 +243,7 @@ public final class FetchedBatches<R> {
         if (index == offsets.length) offsets = Arrays.copyOf(offsets, index * 2);
         offsets[index] = offset;
         opened.add(record);
+        bytesOpened += at.size();
         return true;
     }
 }

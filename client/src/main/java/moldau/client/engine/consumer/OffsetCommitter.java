@@ -1,235 +1,293 @@
 package moldau.client.engine.consumer;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.consumer.CommitFailedException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerObserver.Timed;
+import moldau.client.engine.consumer.CommitQueue.Commit;
+import moldau.client.engine.group.CommitIdentity;
+import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
-import moldau.wire.message.OffsetFetchRequest;
-import moldau.wire.message.OffsetFetchResponse;
-import moldau.wire.message.Response;
 
-/// How far the group has come: told to its coordinator, and asked of it. On the consumer's thread.
+/// Tells the coordinator how far the group has come. Every commit takes this one way, waited for or not, automatic or
+/// not: into the [CommitQueue], to the coordinator once that is known, and back to the program.
+///
+/// Commits are asked for and told on the consumer's thread. They travel without it, so the queue is only touched
+/// under its lock.
 public final class OffsetCommitter {
     /// From the next version on topics go by id.
-    private static final short BY_NAME_MAX = 9;
+    static final short BY_NAME_MAX = 9;
 
+    private final ConsumerContext context;
     private final Links links;
-    private final LinkedBlockingQueue<Runnable> inbox;
+    private final CoordinatorFinder coordinator;
     private final GroupMember member;
-    private final RecordFetcher fetching;
-    private final long backoffMs;
+    private final RecordFetcher fetcher;
+    private final CommitQueue queue = new CommitQueue();
     private Consumer<Map<TopicPartition, OffsetAndMetadata>> listener = _ -> { };
-    private int underWay;
+    private boolean isTelling;
+    /// Whether sending waits for a search or a backoff.
+    private boolean isHeldUp;
+    private volatile boolean isClosing;
 
-    public OffsetCommitter(Links links, LinkedBlockingQueue<Runnable> inbox, GroupMember member, RecordFetcher fetching,
-            long backoffMs) {
-        this.links = links;
-        this.inbox = inbox;
+    public OffsetCommitter(
+            ConsumerContext context, CoordinatorFinder coordinator, GroupMember member, RecordFetcher fetcher) {
+        this.context = context;
+        this.links = context.links();
+        this.coordinator = coordinator;
         this.member = member;
-        this.fetching = fetching;
-        this.backoffMs = backoffMs;
+        this.fetcher = fetcher;
     }
 
     /// @param listener hears of what the group has taken
-    public void tell(Consumer<Map<TopicPartition, OffsetAndMetadata>> listener) {
+    public void onCommitted(Consumer<Map<TopicPartition, OffsetAndMetadata>> listener) {
         this.listener = listener;
     }
 
-    /// Whether somebody who did not wait has not been told yet.
-    public boolean areUnderWay() {
-        return underWay > 0;
-    }
-
-    /// Where each partition that has a position is.
-    public Map<TopicPartition, Long> positions() {
-        var now = new TreeMap<TopicPartition, Long>();
-        for (ReadPosition each : fetching.readings()) {
-            if (each.hasPosition()) now.put(each.partition, each.position());
-        }
-        return now;
-    }
-
-    public static Map<TopicPartition, OffsetAndMetadata> plain(Map<TopicPartition, Long> offsets) {
-        var plain = new TreeMap<TopicPartition, OffsetAndMetadata>();
-        offsets.forEach((partition, offset) -> plain.put(partition, new OffsetAndMetadata(offset)));
-        return plain;
-    }
-
-    /// Commits and waits.
+    /// Commits and waits. Those who committed before without waiting are told first.
     ///
+    /// @param check runs before each wait, and ends it by throwing
     /// @throws Refused if the group refuses: it may have given the partitions to others
     /// @throws Unreachable if the coordinator is not reached in time
-    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs) {
-        if (offsets.isEmpty()) return;
-        while (true) {
-            RuntimeException why = tryCommit(offsets, deadlineMs);
-            if (why == null) {
-                listener.accept(offsets);
-                return;
+    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Runnable check) {
+        Commit commit = add(offsets, deadlineMs, null);
+        long number = count();
+        boolean areAllDone;
+        try {
+            areAllDone = await(() -> queue.areDone(number), deadlineMs, check);
+        } finally {
+            synchronized (queue) {
+                queue.giveUp(commit);
             }
-            boolean again = why instanceof Unreachable
-                    || why instanceof Refused refused && isForNow(refused.code());
-            if (!again || links.nowMs() + backoffMs >= deadlineMs) throw why;
-            pause();
         }
-    }
-
-    /// An epoch that has passed is replaced with the next heartbeat.
-    private static boolean isForNow(short error) {
-        return Errors.retriable(error) || error == Errors.STALE_MEMBER_EPOCH;
-    }
-
-    private void pause() {
-        try {
-            Thread.sleep(backoffMs);
-        } catch (InterruptedException e) {
-            throw Unreachable.interrupted();
-        }
-    }
-
-    private RuntimeException tryCommit(Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs) {
-        try {
-            Endpoint at = member.knowsCoordinator() ? member.coordinator()
-                    : links.coordinator(member.groupId());
-            return refusal((OffsetCommitResponse) links.await(send(at, offsets), deadlineMs));
-        } catch (Unreachable | Refused e) {
-            return e;
-        }
+        tell(number);
+        if (commit.failure != null) throw commit.failure;
+        if (!areAllDone) throw new Unreachable("the coordinator has not answered earlier commits in time");
     }
 
     /// Commits without waiting.
     ///
-    /// @return completes on the thread that polls, exceptionally as [#commit] throws
-    public CompletableFuture<Void> commitLater(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        var done = new CompletableFuture<Void>();
-        if (offsets.isEmpty() || !member.knowsCoordinator()) {
-            if (offsets.isEmpty()) done.complete(null);
-            else done.completeExceptionally(new Unreachable("the coordinator is not known"));
-            return done;
-        }
-        underWay++;
-        send(member.coordinator(), offsets).whenComplete((answer, failure) -> inbox.add(() -> {
-            underWay--;
-            Throwable why = failure != null ? failure : refusal((OffsetCommitResponse) answer);
-            if (why == null) listener.accept(offsets);
-            if (why == null) done.complete(null);
-            else done.completeExceptionally(why);
-        }));
-        return done;
+    /// @param callback is given what [#commit] would throw, or null, in a later call on this thread
+    public void commitLater(Map<TopicPartition, OffsetAndMetadata> offsets, Consumer<RuntimeException> callback) {
+        long before = count();
+        add(offsets, links.nowMs() + links.timeoutMs(), callback);
+        // A program that commits and never polls must not pile up answers. From a callback it would recur.
+        if (!isTelling) tell(before);
     }
 
-    private CompletableFuture<Response> send(Endpoint at, Map<TopicPartition, OffsetAndMetadata> offsets) {
+    /// How many commits were asked for so far.
+    public long count() {
+        synchronized (queue) {
+            return queue.count();
+        }
+    }
+
+    /// Whether the first so many commits have come to an end.
+    public boolean areDone(long count) {
+        synchronized (queue) {
+            return queue.areDone(count);
+        }
+    }
+
+    /// Waits until all commits are answered, also those that callbacks make meanwhile, and tells of them.
+    public void awaitAll(long deadlineMs) {
+        long number;
+        do {
+            long last = count();
+            await(() -> queue.areDone(last), deadlineMs, () -> { });
+            tell(last);
+            number = last;
+        } while (number < count() && links.nowMs() < deadlineMs);
+    }
+
+    private boolean await(BooleanSupplier isOver, long deadlineMs, Runnable check) {
+        while (true) {
+            synchronized (queue) {
+                if (isOver.getAsBoolean()) return true;
+            }
+            check.run();
+            long leftMs = deadlineMs - links.nowMs();
+            if (leftMs <= 0) return false;
+            context.inbox().await(leftMs);
+        }
+    }
+
+    /// Tells of the commits that have come to an end. What a callback throws passes through; the others are told by
+    /// the next call.
+    public void tell() {
+        tell(count());
+    }
+
+    private void tell(long number) {
+        boolean wasTelling = isTelling;
+        isTelling = true;
+        try {
+            for (Commit each = nextToTell(number); each != null; each = nextToTell(number)) {
+                if (each.failure == null && !each.offsets.isEmpty()) listener.accept(each.offsets);
+                if (each.callback != null) each.callback.accept(each.failure);
+            }
+        } finally {
+            isTelling = wasTelling;
+        }
+    }
+
+    private Commit nextToTell(long number) {
+        synchronized (queue) {
+            return queue.nextToTell(number);
+        }
+    }
+
+    /// From now on a commit fails when no broker at all can be reached, and does not wait for one to come back.
+    public void beginClosing() {
+        isClosing = true;
+    }
+
+    /// Fails what is still on its way, and tells of all.
+    public void close() {
+        synchronized (queue) {
+            queue.abandon(unansweredAtClose());
+        }
+        tell();
+    }
+
+    private static CommitFailedException unansweredAtClose() {
+        return new CommitFailedException("The consumer was closed before its coordinator had answered the commit.");
+    }
+
+    private Commit add(
+            Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Consumer<RuntimeException> callback) {
+        CommitIdentity identity = member.identity();
+        var commit = new Commit(withEpochs(offsets), identity, deadlineMs, callback);
+        if (!offsets.isEmpty() && identity.refusal() != Errors.NONE) {
+            commit.failure = new Refused(identity.refusal(), "group " + context.groupId(),
+                    identity == CommitIdentity.JOINING ? "the member is just joining anew; poll, then commit again"
+                            : "the consumer is not in the group now, so others may have its partitions; poll to join");
+        }
+        commit.isDone = offsets.isEmpty() || commit.failure != null;
+        synchronized (queue) {
+            queue.add(commit);
+            send();
+        }
+        return commit;
+    }
+
+    /// Who goes on from there must not ask a leader of an older epoch, which may lack it (KIP-320).
+    private Map<TopicPartition, OffsetAndMetadata> withEpochs(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        var all = new TreeMap<>(offsets);
+        all.replaceAll((partition, next) -> {
+            int epoch = next.leaderEpoch().isPresent() ? ReadPosition.NO_EPOCH
+                    : fetcher.epochBefore(partition, next.offset());
+            return epoch == ReadPosition.NO_EPOCH ? next
+                    : new OffsetAndMetadata(next.offset(), Optional.of(epoch), next.metadata());
+        });
+        return Collections.unmodifiableMap(all);
+    }
+
+    /// Sends what may be sent. Under the lock, so that commits leave in order.
+    private void send() {
+        assert Thread.holdsLock(queue);
+        queue.expire(links.nowMs());
+        if (isHeldUp || !queue.hasWaiting()) return;
+        Endpoint at = coordinator.known();
+        if (at == null) {
+            isHeldUp = true;
+            coordinator.find().whenComplete((_, why) -> goOn(why));
+            return;
+        }
+        for (Commit each = queue.next(); each != null; each = queue.next()) send(at, each);
+    }
+
+    /// @param why the coordinator was not found; null if nothing failed
+    private void goOn(Throwable why) {
+        synchronized (queue) {
+            isHeldUp = false;
+            if (isClosing && why instanceof Unreachable) queue.heldUp(unansweredAtClose(), true);
+            else if (why != null) queue.heldUp(CoordinatorFinder.unchecked(why), !CoordinatorFinder.passes(why));
+            send();
+        }
+        context.inbox().nudge();
+    }
+
+    private void send(Endpoint at, Commit commit) {
+        CommitIdentity identity = member.renewed(commit.identity);
+        long sentMs = links.nowMs();
+        links.ask(at, request(commit.offsets, identity), BY_NAME_MAX).whenComplete((answer, why) -> {
+            if (why == null) context.observer().took(Timed.COMMIT, links.nowMs() - sentMs);
+            answered(at, commit, identity,
+                    why == null ? refusal((OffsetCommitResponse) answer) : CoordinatorFinder.unchecked(why));
+        });
+    }
+
+    private OffsetCommitRequest request(Map<TopicPartition, OffsetAndMetadata> offsets, CommitIdentity identity) {
+        assert identity.refusal() == Errors.NONE : identity;
         var byTopic = new LinkedHashMap<String, List<OffsetCommitRequest.Partition>>();
         offsets.forEach((partition, next) -> byTopic
                 .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
                 .add(OffsetCommitRequest.Partition.DEFAULT
                         .withPartitionIndex(partition.partition())
                         .withCommittedOffset(next.offset())
-                        .withCommittedLeaderEpoch(epochBefore(partition, next))
+                        .withCommittedLeaderEpoch(next.leaderEpoch().orElse(ReadPosition.NO_EPOCH))
                         .withCommittedMetadata(next.metadata())));
         var rows = new ArrayList<OffsetCommitRequest.Topic>();
         byTopic.forEach((topic, partitions) -> rows.add(
                 OffsetCommitRequest.Topic.DEFAULT.withName(topic).withPartitions(partitions)));
-        boolean asMember = member.isSubscribed();
-        var request = OffsetCommitRequest.DEFAULT.withGroupId(member.groupId())
-                .withGenerationIdOrMemberEpoch(asMember ? member.generation() : -1)
-                .withMemberId(asMember ? member.memberId() : "")
-                .withGroupInstanceId(asMember ? member.instanceId() : null)
-                .withTopics(rows);
-        return links.ask(at, request, BY_NAME_MAX);
+        return OffsetCommitRequest.DEFAULT.withGroupId(context.groupId())
+                .withGenerationIdOrMemberEpoch(identity.generation()).withMemberId(identity.memberId())
+                .withGroupInstanceId(identity.instanceId()).withTopics(rows);
     }
 
-    /// Who goes on from there must not ask a leader of an older epoch, which may lack it (KIP-320).
-    private int epochBefore(TopicPartition partition, OffsetAndMetadata next) {
-        if (next.leaderEpoch().isPresent()) return next.leaderEpoch().get();
-        for (ReadPosition each : fetching.readings()) {
-            if (each.partition.equals(partition) && each.position() == next.offset()) return each.leaderEpoch;
-        }
-        return ReadPosition.NO_EPOCH;
-    }
-
-    private Refused refusal(OffsetCommitResponse answer) {
+    private static Refused refusal(OffsetCommitResponse answer) {
         for (var topic : answer.topics()) {
             for (var row : topic.partitions()) {
                 if (row.errorCode() == Errors.NONE) continue;
-                member.commitRefused(row.errorCode());
                 return new Refused(row.errorCode(), topic.name() + "-" + row.partitionIndex(), null);
             }
         }
         return null;
     }
 
-    /// Asks where partitions that want it are to go on.
-    public void lookUp() {
-        var missing = new ArrayList<ReadPosition>();
-        long nowMs = links.nowMs();
-        for (ReadPosition each : fetching.readings()) {
-            if (each.wantsCommitted && !each.asking && nowMs >= each.notBeforeMs) missing.add(each);
-        }
-        if (missing.isEmpty() || !member.knowsCoordinator()) return;
-        var byTopic = new LinkedHashMap<String, List<Integer>>();
-        for (ReadPosition each : missing) {
-            each.asking = true;
-            byTopic.computeIfAbsent(each.partition.topic(), _ -> new ArrayList<>())
-                    .add(each.partition.partition());
-        }
-        var rows = new ArrayList<OffsetFetchRequest.GroupTopic>();
-        byTopic.forEach((topic, partitions) -> rows.add(
-                OffsetFetchRequest.GroupTopic.DEFAULT.withName(topic).withPartitionIndexes(partitions)));
-        var request = OffsetFetchRequest.DEFAULT
-                .withRequireStable(fetching.isolation() != 0)
-                .withGroups(List.of(OffsetFetchRequest.Group.DEFAULT
-                        .withGroupId(member.groupId()).withTopics(rows)));
-        links.ask(member.coordinator(), request, BY_NAME_MAX).whenComplete((answer, failure) ->
-                inbox.add(() -> lookedUp(missing, (OffsetFetchResponse) answer, failure)));
-    }
-
-    private void lookedUp(List<ReadPosition> missing, OffsetFetchResponse answer, Throwable failure) {
-        var found = new TreeMap<TopicPartition, OffsetFetchResponse.GroupPartition>();
-        if (failure == null) {
-            for (var group : answer.groups()) {
-                if (group.errorCode() != Errors.NONE) {
-                    hold(missing, group.errorCode());
-                    return;
-                }
-                for (var topic : group.topics()) {
-                    for (var row : topic.partitions()) {
-                        found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
-                    }
-                }
+    /// On the loop.
+    private void answered(Endpoint at, Commit commit, CommitIdentity sent, RuntimeException failure) {
+        short error = failure instanceof Refused refused ? refused.code() : Errors.NONE;
+        if (failure instanceof Unreachable || CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
+        if (error != Errors.NONE) member.commitRefused(error, sent);
+        boolean again = failure != null && isWorthRepeating(commit, failure, error);
+        synchronized (queue) {
+            queue.answered(commit, failure, again);
+            if (again && !isHeldUp) {
+                isHeldUp = true;
+                context.after(context.backoffMs(), () -> goOn(null));
             }
+            send();
         }
-        for (ReadPosition each : missing) {
-            each.asking = false;
-            if (!each.wantsCommitted) continue;
-            var row = found.get(each.partition);
-            if (row == null) hold(List.of(each), Errors.NETWORK_EXCEPTION);
-            else if (row.errorCode() != Errors.NONE) hold(List.of(each), row.errorCode());
-            else if (row.committedOffset() >= 0) each.seek(row.committedOffset(), row.committedLeaderEpoch());
-            else fetching.beginByPolicy(each, "the group has not committed an offset");
-        }
+        context.inbox().nudge();
     }
 
-    private void hold(List<ReadPosition> missing, short error) {
-        for (ReadPosition each : missing) {
-            each.asking = false;
-            each.notBeforeMs = links.nowMs() + backoffMs;
+    /// Every commit waits for a coordinator that moves or loads, and for the heartbeat that brings the next epoch. What
+    /// else may pass is tried again only for a program that waits; the others decide for themselves.
+    private boolean isWorthRepeating(Commit commit, RuntimeException failure, short error) {
+        if (error == Errors.STALE_MEMBER_EPOCH) {
+            CommitIdentity now = member.identity();
+            return now.refusal() == Errors.NONE && now.equals(member.renewed(commit.identity));
         }
-        member.commitRefused(error);
-        if (!Errors.retriable(error)) throw new Refused(error, "group " + member.groupId(), null);
+        if (CoordinatorFinder.hasMoved(error) || error == Errors.COORDINATOR_LOAD_IN_PROGRESS) return true;
+        return commit.callback == null && CoordinatorFinder.passes(failure);
     }
 }

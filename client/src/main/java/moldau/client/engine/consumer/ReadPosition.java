@@ -29,7 +29,9 @@ public final class ReadPosition {
     /// A replica that its leader says is nearer, to be read from until `nearUntilMs` (KIP-392).
     int near = NOBODY;
     long nearUntilMs;
+    /// Where the log ended and began when it was last fetched from.
     public long endOffset = NOWHERE;
+    long startOffset = NOWHERE;
     /// Of the last record before the position; [#NO_EPOCH] if it is not known.
     int leaderEpoch = NO_EPOCH;
     /// Whether that came with the group's committed offset, and nobody has been told yet.
@@ -39,6 +41,7 @@ public final class ReadPosition {
     private long position = NOWHERE;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
+    private long bytesRead;
 
     ReadPosition(TopicPartition partition) {
         this.partition = partition;
@@ -69,6 +72,7 @@ public final class ReadPosition {
 
     /// @param committedEpoch of the record before, as the group has it
     public void seek(long offset, int committedEpoch) {
+        assert offset >= 0 : offset;
         position = offset;
         damagedTimes = 0;
         leaderEpoch = committedEpoch;
@@ -110,7 +114,20 @@ public final class ReadPosition {
     }
 
     void add(FetchedBatches<?> chunk) {
+        assert hasPosition() && chunk.position() == fetchOffset() : partition + " would have a gap";
         if (chunk.endOffset() > fetchOffset()) chunks.addLast(chunk);
+    }
+
+    /// The record that had no shape is tried again with the next call.
+    void shapeAgain() {
+        chunks.getFirst().shapeAgain();
+    }
+
+    /// The size of the records that were read since this was last asked.
+    long takeBytesRead() {
+        long bytes = bytesRead;
+        bytesRead = 0;
+        return bytes;
     }
 
     /// What came is fetched again, from where the reading is.
@@ -127,8 +144,10 @@ public final class ReadPosition {
         while (!chunks.isEmpty()) {
             FetchedBatches<?> first = chunks.peekFirst();
             Object next = first.next(records);
+            assert first.position() >= position : partition + " would go back from " + position;
             position = first.position();
             if (next != null) {
+                bytesRead += first.takeBytesOpened();
                 leaderEpoch = first.leaderEpoch();
                 damagedTimes = 0;
                 return next;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
@@ -22,8 +22,13 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.NoOffsetForPartitionException;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.consumer.OffsetOutOfRangeException;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerInbox;
+import moldau.client.engine.ConsumerObserver;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -47,7 +52,9 @@ public final class RecordFetcher {
 
     private final Links links;
     private final Leaders leaders;
-    private final LinkedBlockingQueue<Runnable> inbox;
+    private final ConsumerInbox inbox;
+    private final ConsumerObserver observer;
+    private final boolean hasGroup;
     private final Settings settings;
     private final Shape<?> shape;
     private final byte isolation;
@@ -63,13 +70,14 @@ public final class RecordFetcher {
     private boolean pictureAsked;
     private long pictureNotBeforeMs;
 
-    public RecordFetcher(Links links, Leaders leaders, LinkedBlockingQueue<Runnable> inbox, Settings settings,
-            Shape<?> shape) {
+    public RecordFetcher(ConsumerContext context, Shape<?> shape) {
         this.shape = shape;
-        this.links = links;
-        this.leaders = leaders;
-        this.inbox = inbox;
-        this.settings = settings;
+        this.links = context.links();
+        this.leaders = context.leaders();
+        this.inbox = context.inbox();
+        this.settings = context.settings();
+        this.observer = context.observer();
+        this.hasGroup = !context.groupId().isEmpty();
         this.isolation = settings.get(ConsumerSettings.ISOLATION_LEVEL).equals("read_committed")
                 ? COMMITTED : 0;
         this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
@@ -93,7 +101,26 @@ public final class RecordFetcher {
             readings.put(each, reading);
             added.add(reading);
         }
+        observer.assigned(assignment());
         return added;
+    }
+
+    /// A copy, in order.
+    public Set<TopicPartition> assignment() {
+        return new TreeSet<>(readings.keySet());
+    }
+
+    /// Where each partition that has a position is read on.
+    public Map<TopicPartition, OffsetAndMetadata> positions() {
+        var now = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (ReadPosition each : readings.values()) if (each.hasPosition()) now.put(each.partition, each.next());
+        return now;
+    }
+
+    /// The leader's epoch of the record before `offset`, if that is where the partition is read on.
+    int epochBefore(TopicPartition partition, long offset) {
+        ReadPosition reading = readings.get(partition);
+        return reading != null && reading.position() == offset ? reading.leaderEpoch : ReadPosition.NO_EPOCH;
     }
 
     /// Why the first partition that cannot be read cannot; empty if all can.
@@ -108,66 +135,105 @@ public final class RecordFetcher {
 
     public ReadPosition reading(TopicPartition partition) {
         ReadPosition reading = readings.get(partition);
-        if (reading == null) throw new IllegalStateException(partition + " is not assigned");
-        return reading;
+        if (reading != null) return reading;
+        throw new IllegalStateException(partition + " is not assigned to this consumer");
     }
 
-    /// Begins where `auto.offset.reset` says.
+    /// Has all partitions for which nobody has said where to begin do so where `auto.offset.reset` says.
     ///
-    /// @param why there is no other place to begin
-    void beginByPolicy(ReadPosition reading, String why) {
+    /// @throws Refused if it says nowhere; its cause is what programs written for Kafka expect
+    public void beginTheRest() {
+        List<TopicPartition> lacking = null;
+        for (ReadPosition each : readings.values()) {
+            if (!each.isNowhere() || beginByPolicy(each)) continue;
+            if (lacking == null) lacking = new ArrayList<>();
+            lacking.add(each.partition);
+            // Somebody may commit an offset before the next poll.
+            if (hasGroup) each.resume();
+        }
+        if (lacking == null) return;
+        throw noPosition(lacking.getFirst(), hasGroup ? "the group has not committed an offset"
+                : "no offset to begin at", new NoOffsetForPartitionException(lacking));
+    }
+
+    /// @return false if `auto.offset.reset` is none
+    private boolean beginByPolicy(ReadPosition reading) {
         switch (reset) {
             case "earliest" -> reading.begin(Admin.EARLIEST);
             case "latest" -> reading.begin(Admin.LATEST);
-            case "none" -> throw noPosition(reading, why);
+            case "none" -> {
+                return false;
+            }
             default -> {
                 String length = reset.substring(reset.indexOf(':') + 1);
-                reading.begin(links.wallMs() - Duration.parse(length).toMillis());
+                reading.begin(Math.max(0, links.wallMs() - Duration.parse(length).toMillis()));
             }
         }
+        return true;
     }
 
-    /// The cause is what programs written for Kafka expect.
-    private static Refused noPosition(ReadPosition reading, String why) {
-        var refused = new Refused(Errors.OFFSET_OUT_OF_RANGE, reading.partition.toString(),
+    private static Refused noPosition(TopicPartition partition, String why, InvalidOffsetException cause) {
+        var refused = new Refused(Errors.OFFSET_OUT_OF_RANGE, partition.toString(),
                 why + ", and auto.offset.reset is none");
-        refused.initCause(reading.hasPosition()
-                ? new OffsetOutOfRangeException(Map.of(reading.partition, reading.position()))
-                : new NoOffsetForPartitionException(reading.partition));
+        refused.initCause(cause);
         return refused;
     }
 
-    /// Hands out records that are here, partition by partition in turn.
+    /// Hands out records that are here, partition by partition in turn. It throws only while it has handed out none,
+    /// for they would be lost: what stands in the way is met again by the next call.
     ///
     /// @param taker is given each with its partition
     /// @return how many
     public int take(int countMax, BiConsumer<TopicPartition, Object> taker) {
         int taken = 0;
         for (ReadPosition each : inTurn()) {
-            if (each.paused) continue;
-            while (taken < countMax && each.hasChunk()) {
+            if (each.paused || !each.hasChunk()) continue;
+            int before = taken;
+            Throwable obstacle = null;
+            while (taken < countMax && each.hasChunk() && obstacle == null) {
+                Object next = null;
                 try {
-                    Object next = each.next(records);
-                    if (next == null) continue;
-                    taker.accept(each.partition, next);
-                    taken++;
-                } catch (FetchedBatches.Shapeless shapeless) {
-                    // What was taken is not to be lost with it.
-                    if (taken == 0) throw shapeless.why;
-                    return taken;
-                } catch (Refused why) {
-                    if (why.code() != Errors.CORRUPT_MESSAGE) throw why;
-                    if (damaged(each)) continue;
-                    if (taken == 0) throw why;
-                    return taken;
+                    next = each.next(records);
+                } catch (RuntimeException | Error e) {
+                    obstacle = obstacle(each, e, taken == 0);
                 }
+                if (next == null) continue;
+                taker.accept(each.partition, next);
+                taken++;
             }
+            if (taken > before) observer.consumed(each.partition, taken - before, each.takeBytesRead());
+            tellStanding(each);
+            if (obstacle != null && taken == 0) {
+                if (obstacle instanceof Error error) throw error;
+                throw (RuntimeException) obstacle;
+            }
+            if (obstacle != null) return taken;
             if (taken == countMax) {
                 lastRead = each.partition;
                 return taken;
             }
         }
         return taken;
+    }
+
+    /// Keeps the reading in front of what could not be read.
+    ///
+    /// @param isTold whether the program hears of it now
+    /// @return what it is to hear; null if that is fetched again first
+    private Throwable obstacle(ReadPosition reading, Throwable thrown, boolean isTold) {
+        if (thrown instanceof FetchedBatches.Shapeless shapeless) {
+            if (isTold) reading.shapeAgain();
+            return shapeless.getCause();
+        }
+        if (thrown instanceof Refused why && why.code() == Errors.CORRUPT_MESSAGE) return damaged(reading) ? null : why;
+        reading.discard();
+        return thrown;
+    }
+
+    private void tellStanding(ReadPosition reading) {
+        if (!reading.hasPosition() || reading.endOffset == ReadPosition.NOWHERE) return;
+        observer.stands(reading.partition, Math.max(0, reading.endOffset - reading.position()),
+                reading.startOffset < 0 ? -1 : reading.position() - reading.startOffset, reading.near);
     }
 
     /// From the one after that which was read last.
@@ -200,7 +266,6 @@ public final class RecordFetcher {
         var unknown = new ArrayList<String>();
         for (ReadPosition each : readings.values()) {
             if (nowMs < each.notBeforeMs) continue;
-            if (each.isNowhere()) beginByPolicy(each, "no offset to begin at");
             boolean lookUp = !each.hasPosition() && each.beginAt != null && !each.asking;
             if (!lookUp && !each.wantsMore(nowMs)) continue;
             Leaders.Topic topic = topic(each);
@@ -245,6 +310,7 @@ public final class RecordFetcher {
         leaders.refresh(topics).whenComplete((_, failure) -> inbox.add(() -> {
             pictureAsked = false;
             pictureNotBeforeMs = links.nowMs() + backoffMs;
+            if (failure != null && failure.getCause() instanceof Refused refused) throw refused;
             for (String each : topics) {
                 Leaders.Topic topic = leaders.topic(each);
                 if (failure == null && topic != null) refuseForGood(topic);
@@ -254,7 +320,7 @@ public final class RecordFetcher {
 
     private static void refuseForGood(Leaders.Topic topic) {
         if (topic.error() != Errors.NONE && !Errors.retriable(topic.error())) {
-            throw new Refused(topic.error(), "topic " + topic.name(), null);
+            throw TopicRefusal.of(topic.error(), topic.name());
         }
     }
 
@@ -270,13 +336,16 @@ public final class RecordFetcher {
                 .withIsolationLevel(isolation)
                 .withRackId(settings.get(ConsumerSettings.CLIENT_RACK));
         request = session.request(request, wanted, settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES));
+        long sentMs = links.nowMs();
         links.ask(leaders.endpoint(broker), request, haveIds ? Short.MAX_VALUE : WITHOUT_IDS_MAX)
-                .whenComplete((answer, failure) -> inbox.add(() ->
-                        fetched(broker, wanted, (FetchResponse) answer, failure)));
+                .whenComplete((answer, failure) -> {
+                    long tookMs = links.nowMs() - sentMs;
+                    inbox.addForPoll(() -> fetched(broker, wanted, (FetchResponse) answer, failure, tookMs));
+                });
     }
 
     private void fetched(
-            int broker, List<WantedOffset> wanted, FetchResponse answer, Throwable failure) {
+            int broker, List<WantedOffset> wanted, FetchResponse answer, Throwable failure, long tookMs) {
         underWay.remove(broker);
         FetchSession<WantedOffset> session = sessions.get(broker);
         if (failure != null) {
@@ -296,12 +365,23 @@ public final class RecordFetcher {
             return;
         }
         session.answered(answer);
+        long bytes = 0;
+        long count = 0;
         for (var topic : answer.responses()) {
+            String name = null;
+            long bytesBefore = bytes;
+            long countBefore = count;
             for (var row : topic.partitions()) {
                 WantedOffset of = session.member(topic, row.partitionIndex());
-                if (of != null) arrived(of, row);
+                FetchedBatches<?> batches = of == null ? null : arrived(of, row);
+                if (batches == null) continue;
+                name = of.topic();
+                bytes += batches.size();
+                count += batches.recordCount();
             }
+            if (name != null) observer.fetched(name, bytes - bytesBefore, count - countBefore);
         }
+        observer.fetched(tookMs, answer.throttleTimeMs(), bytes, count);
     }
 
     private static RuntimeException unexpected(Throwable failure) {
@@ -330,10 +410,11 @@ public final class RecordFetcher {
         troubles.remove(reading.partition);
     }
 
-    private void arrived(WantedOffset wanted, FetchResponse.Partition row) {
+    /// @return the records that came; null if none did
+    private FetchedBatches<?> arrived(WantedOffset wanted, FetchResponse.Partition row) {
         ReadPosition reading = readings.get(wanted.of);
         // Moved meanwhile: what came belongs elsewhere.
-        if (reading == null || reading.fetchOffset() != wanted.offset()) return;
+        if (reading == null || reading.fetchOffset() != wanted.offset()) return null;
         short error = row.errorCode();
         if (error == Errors.NONE) {
             recovered(reading);
@@ -342,18 +423,25 @@ public final class RecordFetcher {
                 reading.nearUntilMs = links.nowMs() + settings.get(ConnectionSettings.METADATA_MAX_AGE_MS);
             }
             reading.endOffset = isolation == COMMITTED ? row.lastStableOffset() : row.highWatermark();
-            if (row.records() == null || !row.records().hasRemaining()) return;
-            reading.add(new FetchedBatches<>(wanted.of, row.records(), wanted.offset(),
+            reading.startOffset = row.logStartOffset();
+            if (row.records() == null || !row.records().hasRemaining()) {
+                tellStanding(reading);
+                return null;
+            }
+            var batches = new FetchedBatches<>(wanted.of, row.records(), wanted.offset(),
                     isolation == COMMITTED ? row.abortedTransactions() : null,
-                    settings.get(ConsumerSettings.CHECK_CRCS), shape));
+                    settings.get(ConsumerSettings.CHECK_CRCS), shape);
+            reading.add(batches);
+            return batches;
         } else if (error == Errors.OFFSET_OUT_OF_RANGE) {
-            if (reading.hasChunk()) return;
+            if (reading.hasChunk()) return null;
             // Another replica may lack what its leader has.
             if (reading.near != ReadPosition.NOBODY) {
                 holdBack(reading, Errors.message(error));
-                return;
+            } else if (!beginByPolicy(reading)) {
+                throw noPosition(wanted.of, "offset " + wanted.offset() + " is not there",
+                        new OffsetOutOfRangeException(Map.of(wanted.of, wanted.offset())));
             }
-            beginByPolicy(reading, "offset " + wanted.offset() + " is not there");
         } else if (error == Errors.CORRUPT_MESSAGE) {
             if (!damaged(reading)) {
                 throw new Refused(error, wanted.of.toString(),
@@ -361,9 +449,12 @@ public final class RecordFetcher {
             }
         } else if (Errors.retriable(error) || error == Errors.FENCED_LEADER_EPOCH) {
             holdBack(List.of(wanted), Errors.message(error));
+        } else if (error == Errors.TOPIC_AUTHORIZATION_FAILED) {
+            throw TopicRefusal.of(error, wanted.topic());
         } else {
             throw new Refused(error, wanted.of.toString(), null);
         }
+        return null;
     }
 
     private void lookUp(int broker, List<ReadPosition> missing) {
@@ -393,8 +484,9 @@ public final class RecordFetcher {
             }
         }
         var again = new ArrayList<String>();
+        for (ReadPosition each : missing) each.asking = false;
+        if (failure instanceof Refused refused) throw refused;
         for (ReadPosition each : missing) {
-            each.asking = false;
             Long beginAt = wanted.get(each.partition);
             if (!beginAt.equals(each.beginAt)) continue;
             var row = found.get(each.partition);

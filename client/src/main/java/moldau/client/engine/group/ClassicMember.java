@@ -1,14 +1,11 @@
 package moldau.client.engine.group;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Settings;
@@ -18,12 +15,13 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerObserver.Timed;
+import moldau.client.engine.group.ClassicMembership.State;
 import moldau.client.engine.group.ClassicMembership.Step;
-import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.FindCoordinatorRequest;
-import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.HeartbeatRequest;
 import moldau.wire.message.HeartbeatResponse;
 import moldau.wire.message.JoinGroupRequest;
@@ -33,60 +31,58 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A consumer's part in its group: does what [ClassicMembership] says. Everything happens on the consumer's
 /// thread but heartbeats, which go on while records are worked on; the machine is therefore only
 /// touched under its lock.
 public final class ClassicMember implements GroupMember {
+    private static final Logger LOG = LoggerFactory.getLogger(ClassicMember.class);
     private static final String PROTOCOL_TYPE = "consumer";
     private static final long JOIN_GRACE_MS = 5_000;
-    private static final long LEAVE_MS_MAX = 3_000;
+    private static final long TICK_MS_MAX = 1_000;
 
+    private final ConsumerContext context;
     private final Links links;
-    private final Leaders leaders;
-    private final LinkedBlockingQueue<Runnable> inbox;
     private final Settings settings;
+    private final CoordinatorFinder finder;
+    private final HeldPartitions held;
     private final ClassicMembership membership;
     private final String groupId;
     private final String instanceId;
     private final List<Assignor> assignors = new ArrayList<>();
-    private final Parts parts;
+    /// Where the machine takes the coordinator to be.
     private volatile Endpoint coordinator;
     private volatile long lastPollMs;
+    private volatile boolean subscribed;
+    /// Whether what is read belongs to others. The next poll drops it, before it joins again.
+    private volatile boolean hasLost;
     private volatile boolean closed;
+    /// Who this member was when it was last given partitions. It goes by that until it has dropped what is lost, so
+    /// that a transaction cannot commit its offsets as those of no member.
+    private volatile CommitIdentity lastIn = CommitIdentity.NO_MEMBER;
+    /// Counts the attempts to join, so that a late answer to one is not taken for that to the next.
+    private int attempt;
+    private Supplier<List<String>> wanted = List::of;
     private List<String> topics = List.of();
-    private boolean subscribed;
     private boolean ticking;
-    private boolean leads;
-    private Map<String, Integer> sharedOut = Map.of();
-    /// What the members wanted when it was shared out, topics that are not there included.
-    private Set<String> wantedByAll = Set.of();
-    private long topicsAskedMs;
+    /// Null unless this member leads.
+    private ClassicLeader leader;
     private JoinGroupResponse joined;
+    /// The topics that were wanted then; the program may have changed its mind since.
+    private List<String> joinedFor;
+    private long rebalanceBegunMs;
 
-    /// What a membership means to the consumer. On its thread.
-    public interface Parts {
-        void take(Assignor assignor, Assignor.Share share);
-
-        void giveUp();
-
-        void lose();
-
-        /// What is read now.
-        Collection<TopicPartition> owned();
-
-        /// The topics wanted now, where they are wanted by a pattern; else those given.
-        List<String> topics(List<String> given);
-    }
-
-    public ClassicMember(Links links, Leaders leaders, LinkedBlockingQueue<Runnable> inbox, Settings settings,
-            Parts parts, List<Assignor> given) {
-        this.links = links;
-        this.leaders = leaders;
-        this.inbox = inbox;
-        this.settings = settings;
-        this.parts = parts;
-        this.groupId = settings.find(ConsumerSettings.GROUP_ID).orElse("");
+    /// @param given what `partition.assignment.strategy` would name; empty to go by that
+    public ClassicMember(
+            ConsumerContext context, CoordinatorFinder finder, HeldPartitions held, List<Assignor> given) {
+        this.context = context;
+        this.links = context.links();
+        this.settings = context.settings();
+        this.finder = finder;
+        this.held = held;
+        this.groupId = context.groupId();
         this.instanceId = settings.find(ConsumerSettings.GROUP_INSTANCE_ID).orElse(null);
         assignors.addAll(given);
         if (given.isEmpty()) {
@@ -96,24 +92,33 @@ public final class ClassicMember implements GroupMember {
             }
         }
         this.membership = new ClassicMembership(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS),
-                settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS),
-                settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
+                settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS), context.backoffMs());
+    }
+
+    private <A> A locked(Supplier<A> step) {
+        synchronized (membership) {
+            return step.get();
+        }
+    }
+
+    /// Has the machine decide. A loss is noted under the same lock, so that no poll joins with what is lost.
+    private Step decide(Supplier<Step> event) {
+        synchronized (membership) {
+            Step step = event.get();
+            if (step == Step.Plain.LOSE) hasLost = true;
+            return step;
+        }
     }
 
     @Override
-    public String groupId() {
-        return groupId;
-    }
-
-    /// Wants to be in the group, for these, sharing out in no other way than this.
-    @Override
-    public void subscribe(List<String> topics, Assignor only) {
+    public void subscribe(Supplier<List<String>> topics, Assignor only) {
         assignors.clear();
         assignors.add(only);
-        subscribe(topics);
+        wanted = topics;
+        subscribed = true;
+        rejoin();
     }
 
-    /// Wants to be in the group, for these.
     @Override
     public void subscribe(List<String> topics) {
         if (assignors.isEmpty()) {
@@ -121,12 +126,11 @@ public final class ClassicMember implements GroupMember {
                     + settings.get(ConsumerSettings.PARTITION_ASSIGNMENT_STRATEGY)
                     + ": this client has range, roundrobin, sticky and cooperative-sticky");
         }
-        this.topics = List.copyOf(topics);
+        List<String> now = List.copyOf(topics);
+        if (!Set.copyOf(now).equals(Set.copyOf(this.topics))) rejoin();
+        this.topics = now;
+        wanted = () -> now;
         subscribed = true;
-        lastPollMs = links.nowMs();
-        synchronized (membership) {
-            membership.rejoin();
-        }
     }
 
     /// The topics wanted when the group was joined last, or those that will be.
@@ -150,7 +154,6 @@ public final class ClassicMember implements GroupMember {
         return true;
     }
 
-    /// Has the group share out anew.
     @Override
     public void rejoin() {
         synchronized (membership) {
@@ -158,26 +161,24 @@ public final class ClassicMember implements GroupMember {
         }
     }
 
-    /// Whether the group is not just sharing out, so that commits are taken.
     @Override
     public boolean isSettled() {
-        synchronized (membership) {
-            return membership.state() == ClassicMembership.State.IN;
-        }
+        return locked(membership::state) == State.IN;
     }
 
     @Override
     public int generation() {
-        synchronized (membership) {
-            return membership.generation();
-        }
+        return (hasLost ? lastIn : current()).generation();
     }
 
     @Override
     public String memberId() {
-        synchronized (membership) {
-            return membership.memberId();
-        }
+        return (hasLost ? lastIn : current()).memberId();
+    }
+
+    private CommitIdentity current() {
+        return locked(() ->
+                new CommitIdentity(Errors.NONE, membership.generation(), membership.memberId(), instanceId, 0));
     }
 
     @Override
@@ -185,24 +186,56 @@ public final class ClassicMember implements GroupMember {
         return instanceId;
     }
 
-    /// Where the group is coordinated; null while that is not known.
     @Override
-    public Endpoint coordinator() {
-        return coordinator;
+    public CommitIdentity identity() {
+        if (!subscribed) return CommitIdentity.NO_MEMBER;
+        synchronized (membership) {
+            if (hasLost || membership.generation() < 0) return CommitIdentity.OUT;
+            if (membership.state() == State.JOINING || membership.state() == State.SYNCING) {
+                return CommitIdentity.JOINING;
+            }
+            return current();
+        }
     }
 
-    /// Asked for on every poll.
+    /// A commit belongs to the generation in which it was asked for.
+    @Override
+    public CommitIdentity renewed(CommitIdentity asked) {
+        return asked;
+    }
+
+    @Override
+    public void commitRefused(short error, CommitIdentity sent) {
+        boolean isOfMembership = error == Errors.REBALANCE_IN_PROGRESS || error == Errors.ILLEGAL_GENERATION
+                || error == Errors.UNKNOWN_MEMBER_ID;
+        if (isOfMembership) decide(() -> membership.told(error, sent.generation(), links.nowMs()));
+    }
+
     @Override
     public void polled() {
-        long nowMs = links.nowMs();
-        lastPollMs = nowMs;
-        Step step;
-        synchronized (membership) {
-            step = membership.polled(nowMs, subscribed);
-        }
-        if (step == Step.Plain.JOIN && !isCooperative()) parts.giveUp();
+        lastPollMs = links.nowMs();
+        if (!subscribed) return;
+        if (hasLost) drop();
+        // The member stays in its generation while the listener runs: heartbeats go on, and commits are taken.
+        boolean isToJoin = locked(() -> membership.isToJoin(links.nowMs()));
+        if (isToJoin && !isCooperative()) held.giveUp();
+        if (isToJoin && held.isLettingGo()) return;
+        Step step = decide(() -> membership.polled(links.nowMs(), isToJoin && subscribed && !hasLost));
+        if (step == Step.Plain.JOIN) rebalanceBegunMs = links.nowMs();
         take(step);
-        if (subscribed && leads) watchTopics(nowMs);
+        ClassicLeader leading = leader;
+        if (leading == null) return;
+        leading.watch(wanted, () -> {
+            if (leader == leading) rejoin();
+        });
+    }
+
+    private void drop() {
+        try {
+            held.lose();
+        } finally {
+            hasLost = false;
+        }
     }
 
     private void take(Step step) {
@@ -216,107 +249,125 @@ public final class ClassicMember implements GroupMember {
         switch (step) {
             case NOTHING -> { }
             case FIND_COORDINATOR -> find();
-            case JOIN -> join();
+            case JOIN -> orAbandon(this::join);
             case SYNC -> sync();
-            case TAKE -> throw new AssertionError("taken with the answer to a sync");
+            case TAKE, LEAVE -> throw new AssertionError(step + " is done where it is decided");
             case HEARTBEAT -> beat();
-            case LEAVE -> leave("did not poll within max.poll.interval.ms");
-            case LOSE -> parts.lose();
+            case LOSE -> context.inbox().nudge();
+        }
+    }
+
+    /// Runs a step of joining that calls the program. Whatever that throws, a later poll joins anew.
+    private void orAbandon(Runnable step) {
+        try {
+            step.run();
+        } catch (Throwable e) {
+            synchronized (membership) {
+                membership.abandon(links.nowMs());
+            }
+            throw e;
         }
     }
 
     private void find() {
-        var request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(groupId));
-        links.askSomebody(request, leaders.endpoints()).whenComplete((answer, failure) ->
-                inbox.add(() -> found((FindCoordinatorResponse) answer, failure)));
+        finder.find().whenComplete((found, why) -> {
+            if (found != null) coordinator = found;
+            synchronized (membership) {
+                membership.coordinatorFound(found != null, links.nowMs());
+            }
+            if (why == null || CoordinatorFinder.passes(why)) context.inbox().nudge();
+            else throwInPoll(CoordinatorFinder.unchecked(why));
+        });
     }
 
-    private void found(FindCoordinatorResponse answer, Throwable failure) {
-        var row = failure == null && !answer.coordinators().isEmpty()
-                ? answer.coordinators().getFirst() : null;
-        boolean known = row != null && row.errorCode() == Errors.NONE;
-        if (known) coordinator = new Endpoint(row.host(), row.port());
-        synchronized (membership) {
-            membership.coordinatorFound(known, links.nowMs());
-        }
-        if (row != null && !known && !Errors.retriable(row.errorCode())) {
-            throw new Refused(row.errorCode(), "group " + groupId, row.errorMessage());
-        }
+    private void throwInPoll(RuntimeException why) {
+        context.inbox().addForPoll(() -> {
+            if (subscribed) throw why;
+        });
     }
 
-    private CompletableFuture<Response> ask(Request request, long timeoutMs) {
-        return links.ask(coordinator, request, Short.MAX_VALUE, timeoutMs);
+    /// Asks the coordinator, and notes if it is silent or has moved.
+    private CompletableFuture<Response> ask(Request request, long timeoutMs, Timed timed) {
+        Endpoint at = coordinator;
+        long sentMs = links.nowMs();
+        var noted = new CompletableFuture<Response>();
+        links.ask(at, request, Short.MAX_VALUE, timeoutMs).whenComplete((answer, why) -> {
+            if (why != null || CoordinatorFinder.hasMoved(error(answer))) finder.forget(at);
+            if (why != null) {
+                noted.completeExceptionally(why);
+                return;
+            }
+            context.observer().took(timed, links.nowMs() - sentMs);
+            noted.complete(answer);
+        });
+        return noted;
     }
 
-    private long requestTimeoutMs() {
-        return settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
+    private static short error(Response answer) {
+        return switch (answer) {
+            case JoinGroupResponse join -> join.errorCode();
+            case SyncGroupResponse sync -> sync.errorCode();
+            default -> ((HeartbeatResponse) answer).errorCode();
+        };
+    }
+
+    /// Asks what the coordinator may hold back until all members have come, and goes on in a later poll.
+    private void askToJoin(Request request, Timed timed, java.util.function.Consumer<Response> next) {
+        long timeoutMs = Math.max(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS) + JOIN_GRACE_MS,
+                settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS));
+        int asked = attempt;
+        ask(request, timeoutMs, timed).whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
+            if (asked != attempt) return;
+            short error = why == null ? error(answer) : Errors.NETWORK_EXCEPTION;
+            if (error != Errors.NONE && error != Errors.MEMBER_ID_REQUIRED) context.observer().rebalanceFailed();
+            if (why == null) {
+                next.accept(answer);
+                return;
+            }
+            synchronized (membership) {
+                membership.coordinatorLost();
+            }
+            if (!(why instanceof Unreachable)) throw CoordinatorFinder.unchecked(why);
+        }));
     }
 
     private void join() {
-        topics = parts.topics(topics);
-        List<TopicPartition> owned = List.copyOf(parts.owned());
+        attempt++;
+        leader = null;
+        List<String> said = wanted.get();
+        topics = said;
+        List<TopicPartition> owned = List.copyOf(held.owned());
         var protocols = new ArrayList<JoinGroupRequest.Protocol>();
         for (Assignor each : assignors) {
             protocols.add(new JoinGroupRequest.Protocol(each.label(), GroupBytes.subscription(
-                    new Assignor.Member("", null, topics, owned, generation(), each.userData(Set.copyOf(topics))))));
+                    new Assignor.Member("", null, said, owned, generation(), each.userData(Set.copyOf(said))))));
         }
-        int rebalanceMs = settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS);
         var request = JoinGroupRequest.DEFAULT.withGroupId(groupId)
                 .withSessionTimeoutMs(settings.get(ConsumerSettings.SESSION_TIMEOUT_MS))
-                .withRebalanceTimeoutMs(rebalanceMs)
-                .withMemberId(memberId()).withGroupInstanceId(instanceId)
+                .withRebalanceTimeoutMs(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS))
+                .withMemberId(current().memberId()).withGroupInstanceId(instanceId)
                 .withProtocolType(PROTOCOL_TYPE).withProtocols(protocols);
-        ask(request, Math.max(rebalanceMs + JOIN_GRACE_MS, requestTimeoutMs()))
-                .whenComplete((answer, failure) ->
-                        inbox.add(() -> joined((JoinGroupResponse) answer, failure)));
+        askToJoin(request, Timed.JOIN, answer -> joined((JoinGroupResponse) answer, said));
     }
 
-    private void joined(JoinGroupResponse answer, Throwable failure) {
-        if (isLost(failure)) return;
+    private void joined(JoinGroupResponse answer, List<String> said) {
         joined = answer;
-        Step step;
-        synchronized (membership) {
-            step = membership.joined(answer.errorCode(), answer.memberId(), answer.generationId(),
-                    links.nowMs());
-        }
-        take(step);
-    }
-
-    /// The coordinator did not answer: it is looked for again.
-    private boolean isLost(Throwable failure) {
-        if (failure == null) return false;
-        synchronized (membership) {
-            membership.coordinatorLost();
-        }
-        if (failure instanceof Unreachable) return true;
-        throw failure instanceof RuntimeException e ? e : new IllegalStateException(failure);
+        joinedFor = said;
+        take(decide(() ->
+                membership.joined(answer.errorCode(), answer.memberId(), answer.generationId(), links.nowMs())));
     }
 
     private void sync() {
-        leads = joined.leader().equals(joined.memberId());
-        if (!leads || joined.skipAssignment()) {
+        if (!joined.leader().equals(joined.memberId())) {
             sync(List.of());
             return;
         }
-        var wanted = new TreeSet<String>();
-        var members = new ArrayList<Assignor.Member>();
-        for (var each : joined.members()) {
-            Assignor.Member member = member(each);
-            wanted.addAll(member.topics());
-            members.add(member);
-        }
-        leaders.refresh(List.copyOf(wanted)).whenComplete((_, _) ->
-                inbox.add(() -> shareOut(members, wanted)));
-    }
-
-    private static Assignor.Member member(JoinGroupResponse.Member row) {
-        try {
-            return GroupBytes.subscription(row.memberId(), row.groupInstanceId(), row.metadata());
-        } catch (Malformed e) {
-            // One member of a strange kind must not keep the others from reading.
-            return new Assignor.Member(
-                    row.memberId(), row.groupInstanceId(), List.of(), List.of(), -1, null);
-        }
+        var leading = new ClassicLeader(context, joined.members());
+        leader = leading;
+        leading.learn().whenComplete((_, _) -> context.inbox().addForPoll(() -> {
+            if (leader != leading) return;
+            orAbandon(() -> sync(joined.skipAssignment() ? leading.keep() : leading.shareOut(chosen())));
+        }));
     }
 
     private Assignor chosen() {
@@ -325,161 +376,110 @@ public final class ClassicMember implements GroupMember {
                 "the coordinator chose " + joined.protocolName() + ", which was not offered");
     }
 
-    private void shareOut(List<Assignor.Member> members, Collection<String> wanted) {
-        Assignor.Plan plan = chosen().assign(members, counts(wanted));
-        sharedOut = new TreeMap<>(plan.counts());
-        sharedOut.keySet().retainAll(wanted);
-        wantedByAll = Set.copyOf(wanted);
-        topicsAskedMs = links.nowMs();
-        var rows = new ArrayList<SyncGroupRequest.Assignment>();
-        plan.shares().forEach((id, share) ->
-                rows.add(new SyncGroupRequest.Assignment(id, GroupBytes.assignment(share))));
-        sync(rows);
-    }
-
-    private Map<String, Integer> counts(Collection<String> topics) {
-        var counts = new TreeMap<String, Integer>();
-        for (String each : topics) {
-            Leaders.Topic topic = leaders.topic(each);
-            if (topic != null && topic.error() == Errors.NONE) counts.put(each, topic.partitions());
-        }
-        return counts;
-    }
-
     private void sync(List<SyncGroupRequest.Assignment> rows) {
         var request = SyncGroupRequest.DEFAULT.withGroupId(groupId)
                 .withGenerationId(joined.generationId()).withMemberId(joined.memberId())
                 .withGroupInstanceId(instanceId).withProtocolType(PROTOCOL_TYPE)
                 .withProtocolName(joined.protocolName()).withAssignments(rows);
-        long timeoutMs = settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS) + JOIN_GRACE_MS;
-        ask(request, Math.max(timeoutMs, requestTimeoutMs())).whenComplete((answer, failure) ->
-                inbox.add(() -> synced((SyncGroupResponse) answer, failure)));
+        askToJoin(request, Timed.SYNC, answer -> synced((SyncGroupResponse) answer));
     }
 
-    private void synced(SyncGroupResponse answer, Throwable failure) {
-        if (isLost(failure)) return;
-        Step step;
-        synchronized (membership) {
-            step = membership.synced(answer.errorCode(), links.nowMs());
-        }
+    private void synced(SyncGroupResponse answer) {
+        Step step = decide(() -> membership.synced(answer.errorCode(), links.nowMs()));
         if (step != Step.Plain.TAKE) {
             take(step);
             return;
         }
-        startTicking();
+        lastIn = current();
+        context.observer().took(Timed.REBALANCE, links.nowMs() - rebalanceBegunMs);
+        if (!ticking) links.loop().insist(this::tick);
+        ticking = true;
+        var partitions = new HashSet<TopicPartition>();
+        orAbandon(() -> {
+            Assignor.Share share = share(answer);
+            chosen().assigned(share, generation());
+            partitions.addAll(share.partitions());
+        });
+        // Whoever is to have what this member gives up gets it when the group shares out again.
+        boolean givesUp = !partitions.containsAll(held.owned());
+        held.take(partitions, () -> {
+            if (givesUp || !Set.copyOf(topics).equals(Set.copyOf(joinedFor))) rejoin();
+        });
+    }
+
+    private Assignor.Share share(SyncGroupResponse answer) {
         try {
-            parts.take(chosen(), GroupBytes.assignment(answer.assignment()));
+            return GroupBytes.assignment(answer.assignment());
         } catch (Malformed e) {
             throw new Refused(Errors.INCONSISTENT_GROUP_PROTOCOL, "group " + groupId,
                     "the leader's assignment cannot be read: " + e.getMessage());
         }
     }
 
-    private void startTicking() {
-        if (ticking) return;
-        ticking = true;
-        links.loop().insist(this::tick);
-    }
-
     /// On the loop.
     private void tick() {
         if (closed) return;
-        int everyMs = Math.max(1, Math.min(1_000, settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS)));
-        links.loop().at(links.nowNanos() + everyMs * 1_000_000L, this::tick);
+        long nowMs = links.nowMs();
         Step step;
+        long nextMs;
         synchronized (membership) {
-            step = membership.ticked(links.nowMs(), lastPollMs);
+            step = membership.ticked(nowMs, lastPollMs);
+            if (step == Step.Plain.LEAVE) expire();
+            nextMs = membership.beatAtMs() > nowMs ? membership.beatAtMs() - nowMs
+                    : Math.min(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS), TICK_MS_MAX / 10);
         }
-        switch (step) {
-            case Step.Plain plain when plain == Step.Plain.HEARTBEAT -> beat();
-            case Step.Plain plain when plain == Step.Plain.LEAVE -> {
-                leave("did not poll within max.poll.interval.ms");
-                inbox.add(parts::lose);
-            }
-            default -> { }
-        }
+        links.loop().at(links.nowNanos() + Math.min(nextMs, TICK_MS_MAX) * 1_000_000L, this::tick);
+        if (step != Step.Plain.LEAVE) take(step);
+    }
+
+    /// A static member says nothing, and keeps its place until its session ends (KIP-345).
+    private void expire() {
+        LOG.warn("The consumer leaves group {}: it was not polled for {} ms. Raise max.poll.interval.ms, or lower"
+                + " max.poll.records", groupId, settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS));
+        if (instanceId == null) links.ask(coordinator, farewell("did not poll within max.poll.interval.ms"));
+        membership.left();
+        hasLost = true;
+    }
+
+    private LeaveGroupRequest farewell(String reason) {
+        return LeaveGroupRequest.DEFAULT.withGroupId(groupId)
+                .withMembers(List.of(new LeaveGroupRequest.Member(current().memberId(), instanceId, reason)));
     }
 
     private void beat() {
-        int generation = generation();
-        var request = new HeartbeatRequest(groupId, generation, memberId(), instanceId);
-        ask(request, Math.min(requestTimeoutMs(), settings.get(ConsumerSettings.SESSION_TIMEOUT_MS)))
-                .whenComplete((answer, failure) -> {
-                    if (failure != null) {
-                        synchronized (membership) {
-                            membership.coordinatorLost();
-                        }
-                        return;
-                    }
-                    Step step;
-                    synchronized (membership) {
-                        step = membership.beaten(((HeartbeatResponse) answer).errorCode(),
-                                generation, links.nowMs());
-                    }
-                    if (step != Step.Plain.NOTHING) inbox.add(() -> take(step));
-                });
+        CommitIdentity who = current();
+        var request = new HeartbeatRequest(groupId, who.generation(), who.memberId(), instanceId);
+        long timeoutMs = Math.min(settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS),
+                settings.get(ConsumerSettings.SESSION_TIMEOUT_MS));
+        ask(request, timeoutMs, Timed.HEARTBEAT).whenComplete((answer, why) -> {
+            Step step = decide(() -> {
+                if (why == null) return membership.beaten(error(answer), request.generationId(), links.nowMs());
+                membership.coordinatorLost();
+                return Step.Plain.NOTHING;
+            });
+            if (step instanceof Step.Fail fail) throwInPoll(new Refused(fail.code(), "group " + groupId, null));
+            else if (why != null || error(answer) != Errors.NONE) context.inbox().nudge();
+        });
     }
 
-    /// As the leader, has the group join again when its topics have changed. A topic that was not there
-    /// is asked for again and again, for it may be made at any moment.
-    private void watchTopics(long nowMs) {
-        boolean isOneMissing = sharedOut.size() < wantedByAll.size();
-        long everyMs = settings.get(isOneMissing
-                ? ConnectionSettings.RETRY_BACKOFF_MAX_MS : ConnectionSettings.METADATA_MAX_AGE_MS);
-        if (nowMs - topicsAskedMs < everyMs) return;
-        topicsAskedMs = nowMs;
-        var watched = new TreeSet<>(wantedByAll);
-        watched.addAll(parts.topics(topics));
-        leaders.refresh(List.copyOf(watched)).whenComplete((_, failure) -> inbox.add(() -> {
-            if (failure != null || counts(watched).equals(sharedOut)) return;
-            synchronized (membership) {
-                membership.rejoin();
-            }
-        }));
-    }
-
-    /// What a commit was answered, where it concerns the membership.
+    /// Unless it is told to leave, a static member keeps its place until its session ends (KIP-345).
     @Override
-    public void commitRefused(short error) {
+    public void unsubscribe(GroupMembershipOperation how, long deadlineMs) {
+        boolean leaves = how == GroupMembershipOperation.LEAVE_GROUP
+                || how == GroupMembershipOperation.DEFAULT && instanceId == null;
+        LeaveGroupRequest farewell;
         synchronized (membership) {
-            switch (error) {
-                case Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE ->
-                        membership.coordinatorLost();
-                case Errors.REBALANCE_IN_PROGRESS, Errors.ILLEGAL_GENERATION,
-                        Errors.UNKNOWN_MEMBER_ID -> membership.rejoin();
-                default -> { }
-            }
-        }
-    }
-
-    @Override
-    public boolean knowsCoordinator() {
-        synchronized (membership) {
-            return membership.knowsCoordinator();
-        }
-    }
-
-    private CompletableFuture<Response> leave(String reason) {
-        var request = LeaveGroupRequest.DEFAULT.withGroupId(groupId).withMembers(List.of(
-                new LeaveGroupRequest.Member(memberId(), instanceId, reason)));
-        CompletableFuture<Response> answer = ask(request, LEAVE_MS_MAX);
-        synchronized (membership) {
+            farewell = leaves && !membership.memberId().isEmpty() ? farewell("unsubscribed") : null;
             membership.left();
         }
-        return answer;
-    }
-
-    /// Wants out. A static member keeps its place until its session ends (KIP-345).
-    @Override
-    public void unsubscribe(String reason) {
         subscribed = false;
-        boolean in;
-        synchronized (membership) {
-            in = membership.generation() >= 0 && membership.knowsCoordinator();
-        }
-        if (!in || instanceId != null) return;
+        hasLost = false;
+        attempt++;
+        leader = null;
+        topics = List.of();
+        if (farewell == null) return;
         try {
-            links.await(leave(reason), links.nowMs() + LEAVE_MS_MAX);
+            links.await(links.ask(links.await(finder.find(), deadlineMs), farewell), deadlineMs);
         } catch (Unreachable | Refused e) {
             // It will be missed, which is the same, only later.
         }

@@ -80,6 +80,11 @@ final class ClassicMembership {
         return coordinatorKnown;
     }
 
+    /// Whether the next poll joins.
+    boolean isToJoin(long nowMs) {
+        return state == State.OUT && coordinatorKnown && !finding && nowMs >= notBeforeMs;
+    }
+
     /// Asked for on every poll.
     ///
     /// @param wantsIn false for one that only commits
@@ -142,15 +147,27 @@ final class ClassicMembership {
             state = State.OUT;
             return Step.Plain.LEAVE;
         }
-        if (!coordinatorKnown || beating || nowMs < beatAtMs) return Step.Plain.NOTHING;
+        // A coordinator that moves while records are worked on has to hear of us before the session ends.
+        if (!coordinatorKnown) return polled(nowMs, false);
+        if (beating || nowMs < beatAtMs) return Step.Plain.NOTHING;
         beating = true;
         beatAtMs = nowMs + heartbeatMs;
         return Step.Plain.HEARTBEAT;
     }
 
+    /// When the next heartbeat is due.
+    long beatAtMs() {
+        return beatAtMs;
+    }
+
     /// @param generation that the heartbeat was for
     Step beaten(short error, int generation, long nowMs) {
         beating = false;
+        return told(error, generation, nowMs);
+    }
+
+    /// The coordinator has answered a heartbeat or a commit of that generation.
+    Step told(short error, int generation, long nowMs) {
         if (error == Errors.NONE || generation != this.generation) return Step.Plain.NOTHING;
         // What was heard while joining is about the generation that ends.
         if (state != State.IN) return Step.Plain.NOTHING;
@@ -160,6 +177,12 @@ final class ClassicMembership {
     /// Joins again: what the group is about has changed.
     void rejoin() {
         if (state == State.IN) state = State.OUT;
+    }
+
+    /// The member could not do its part in joining, and begins again.
+    void abandon(long nowMs) {
+        state = State.OUT;
+        notBeforeMs = nowMs + backoffMs;
     }
 
     /// Not a member any more, by its own will.
@@ -190,7 +213,10 @@ final class ClassicMembership {
                 notBeforeMs = nowMs + backoffMs;
                 yield Step.Plain.NOTHING;
             }
-            default -> new Step.Fail(error);
+            default -> {
+                notBeforeMs = nowMs + backoffMs;
+                yield new Step.Fail(error);
+            }
         };
     }
 }

@@ -1,18 +1,20 @@
 package moldau.client.engine.group;
 
 import java.util.List;
-import moldau.base.Endpoint;
+import java.util.function.Supplier;
 import moldau.client.Assignor;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 
-/// A consumer's place in its group, by whichever protocol it keeps it. On the consumer's thread.
+/// A consumer's place in its group, by whichever protocol it keeps it. On the consumer's thread, unless said
+/// otherwise.
 public interface GroupMember {
-    String groupId();
-
     /// Wants to be in the group, for these.
     void subscribe(List<String> topics);
 
     /// As above, sharing out in no other way than this.
-    void subscribe(List<String> topics, Assignor only);
+    ///
+    /// @param topics is asked each time the group shares out, and now and then whether that is due
+    void subscribe(Supplier<List<String>> topics, Assignor only);
 
     /// As above, for all topics that match an expression of RE2, as the broker sees it.
     void subscribe(String expression);
@@ -37,19 +39,20 @@ public interface GroupMember {
     /// Null for a dynamic member.
     String instanceId();
 
-    /// Where the group is coordinated; null while that is not known.
-    Endpoint coordinator();
+    /// In whose name a commit is made that the program asks for now.
+    CommitIdentity identity();
 
-    boolean knowsCoordinator();
+    /// In whose name a commit is sent now that was asked for as `asked`. Callable from any thread.
+    CommitIdentity renewed(CommitIdentity asked);
+
+    /// What a commit was answered, where it concerns the membership. Callable from any thread.
+    void commitRefused(short error, CommitIdentity sent);
 
     /// Asked for on every poll.
     void polled();
 
-    /// What a commit was answered, where it concerns the membership.
-    void commitRefused(short error);
-
-    /// Wants out.
-    void unsubscribe(String reason);
+    /// Wants out, and waits until the group knows, but not beyond the deadline.
+    void unsubscribe(GroupMembershipOperation how, long deadlineMs);
 
     void close();
 }

@@ -2,7 +2,7 @@ package moldau.client.engine.group;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.Random;
 import moldau.base.settings.Settings;
@@ -10,68 +10,65 @@ import moldau.client.Assignor;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
-import moldau.client.net.Leaders;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerObserver.Timed;
+import moldau.client.engine.group.HeartbeatMembership.State;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
-import moldau.wire.message.FindCoordinatorRequest;
-import moldau.wire.message.FindCoordinatorResponse;
+import moldau.wire.message.ConsumerGroupHeartbeatResponse.Assignment;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// A place in a group that its broker shares out (KIP-848). One request does all: it says what the member wants and
-/// has, and is answered with what it is to have. The member gives up what it is not to have, says so with the next
-/// heartbeat, and reads what is new.
+/// A place in a group that its broker shares out (KIP-848): does what [HeartbeatMembership] says. The member gives up
+/// what it is not to have, reads what is new, and says so with the next heartbeat.
 ///
-/// Heartbeats go on while records are worked on, so what they say is kept under the lock; all else happens on the
-/// consumer's thread.
+/// Heartbeats go on while records are worked on, so the machine is only touched under its lock. Partitions change
+/// hands on the consumer's thread, in a poll.
 public final class HeartbeatMember implements GroupMember {
-    private static final int JOINS = 0;
-    private static final int LEAVES = -1;
-    private static final int IS_AWAY = -2;
-    private static final long LEAVE_MS_MAX = 3_000;
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMember.class);
     private static final int TICK_MS = 100;
 
+    private final ConsumerContext context;
     private final Links links;
-    private final Leaders leaders;
-    private final LinkedBlockingQueue<Runnable> inbox;
-    private final Settings settings;
-    private final ClassicMember.Parts parts;
-    private final String groupId;
+    private final CoordinatorFinder coordinator;
+    private final HeldPartitions held;
+    private final HeartbeatMembership membership;
     private final String instanceId;
     private final String memberId;
-    private final long backoffMs;
-    private volatile Endpoint coordinator;
+    private final int pollMsMax;
     private volatile long lastPollMs;
+    private volatile boolean isFinding;
+    /// What the next poll throws. The member is silent until then.
+    private volatile RuntimeException failure;
     private volatile boolean closed;
-    private boolean isFinding;
-    private long findAgainMs;
+    /// What is to be read and is not yet, or not all of it; null if nothing is due.
+    private Assignment target;
+    private long targetMs;
+    /// How often the names of the target's topics were asked for, and when that is done again.
+    private int namesAsked;
+    private long askNamesMs;
     private boolean isTicking;
-    private List<String> given = List.of();
-    private long topicsAskedMs;
 
-    private final Object lock = new Object();
-    private boolean subscribed;
-    private List<String> topics = List.of();
-    private String expression = "";
-    private int epoch = JOINS;
-    private List<ConsumerGroupHeartbeatRequest.TopicPartitions> owned = List.of();
-    private boolean isBeating;
-    private long beatAtMs;
-
-    public HeartbeatMember(Links links, Leaders leaders, LinkedBlockingQueue<Runnable> inbox, Settings settings,
-            ClassicMember.Parts parts) {
-        this.links = links;
-        this.leaders = leaders;
-        this.inbox = inbox;
-        this.settings = settings;
-        this.parts = parts;
-        this.groupId = settings.find(ConsumerSettings.GROUP_ID).orElse("");
+    public HeartbeatMember(ConsumerContext context, CoordinatorFinder coordinator, HeldPartitions held) {
+        Settings settings = context.settings();
+        this.context = context;
+        this.links = context.links();
+        this.coordinator = coordinator;
+        this.held = held;
         this.instanceId = settings.find(ConsumerSettings.GROUP_INSTANCE_ID).orElse(null);
         this.memberId = Uuid.random(bits(links.random()), bits(links.random())).toString();
-        this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
+        this.pollMsMax = settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS);
+        String rack = settings.get(ConsumerSettings.CLIENT_RACK);
+        this.membership = new HeartbeatMembership(ConsumerGroupHeartbeatRequest.DEFAULT
+                .withGroupId(context.groupId()).withMemberId(memberId).withInstanceId(instanceId)
+                .withRackId(rack.isEmpty() ? null : rack).withRebalanceTimeoutMs(pollMsMax)
+                .withServerAssignor(settings.find(ConsumerSettings.GROUP_REMOTE_ASSIGNOR).orElse(null)),
+                context.backoffMs());
     }
 
     private static long bits(Random random) {
@@ -79,83 +76,64 @@ public final class HeartbeatMember implements GroupMember {
                 ^ random.below(Integer.MAX_VALUE);
     }
 
-    @Override
-    public String groupId() {
-        return groupId;
+    private <A> A locked(Supplier<A> step) {
+        synchronized (membership) {
+            return step.get();
+        }
     }
 
     @Override
     public void subscribe(List<String> topics) {
-        given = topics;
-        topicsAskedMs = links.nowMs();
-        subscribe(parts.topics(topics), "");
+        subscribe(topics, "");
     }
 
     @Override
-    public void subscribe(List<String> topics, Assignor only) {
+    public void subscribe(Supplier<List<String>> topics, Assignor only) {
         throw new IllegalArgumentException("with group.protocol=consumer the broker shares out, not the program");
     }
 
     @Override
     public void subscribe(String expression) {
-        given = List.of();
         subscribe(List.of(), expression);
     }
 
     private void subscribe(List<String> topics, String expression) {
-        lastPollMs = links.nowMs();
-        synchronized (lock) {
-            this.topics = List.copyOf(topics);
-            this.expression = expression;
-            subscribed = true;
-            beatAtMs = links.nowMs();
+        synchronized (membership) {
+            membership.subscribe(topics, expression);
         }
-        if (isTicking) return;
-        isTicking = true;
-        links.loop().insist(this::tick);
     }
 
     @Override
     public boolean isSubscribed() {
-        synchronized (lock) {
-            return subscribed;
-        }
+        return locked(membership::state) != State.UNSUBSCRIBED;
     }
 
     @Override
     public List<String> topics() {
-        synchronized (lock) {
-            return topics;
-        }
+        return locked(membership::topics);
     }
 
-    /// The broker alone decides when.
+    /// The broker alone decides when; it can only be asked sooner.
     @Override
     public void rejoin() {
-        beatSoon(0);
-    }
-
-    private void beatSoon(long inMs) {
-        synchronized (lock) {
-            beatAtMs = links.nowMs() + inMs;
+        synchronized (membership) {
+            membership.hurry(links.nowMs());
         }
     }
 
     @Override
     public boolean isSettled() {
-        return generation() > 0;
+        return locked(membership::state) == State.IN;
     }
 
     @Override
     public int generation() {
-        synchronized (lock) {
-            return epoch > JOINS ? epoch : -1;
-        }
+        return locked(membership::epoch);
     }
 
     @Override
     public String memberId() {
-        return generation() < 0 ? "" : memberId;
+        return isSubscribed() ? memberId : "";
     }
 
     @Override
@@ -164,58 +142,48 @@ public final class HeartbeatMember implements GroupMember {
     }
 
     @Override
-    public Endpoint coordinator() {
-        return coordinator;
+    public CommitIdentity identity() {
+        return locked(membership::identity);
     }
 
     @Override
-    public boolean knowsCoordinator() {
-        return coordinator != null;
+    public CommitIdentity renewed(CommitIdentity asked) {
+        return locked(() -> membership.renewed(asked));
+    }
+
+    @Override
+    public void commitRefused(short error, CommitIdentity sent) {
+        boolean isBehind = error == Errors.STALE_MEMBER_EPOCH || error == Errors.UNKNOWN_MEMBER_ID;
+        if (!isBehind || !sent.equals(identity())) return;
+        rejoin();
+        beat();
     }
 
     @Override
     public void polled() {
-        long nowMs = links.nowMs();
-        lastPollMs = nowMs;
-        if (coordinator == null) find(nowMs);
-        else beat(nowMs);
-        lookForTopics(nowMs);
-    }
-
-    private void find(long nowMs) {
-        if (isFinding || nowMs < findAgainMs) return;
-        isFinding = true;
-        var request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(groupId));
-        links.askSomebody(request, leaders.endpoints()).whenComplete((answer, failure) ->
-                inbox.add(() -> found((FindCoordinatorResponse) answer, failure)));
-    }
-
-    private void found(FindCoordinatorResponse answer, Throwable failure) {
-        isFinding = false;
-        findAgainMs = links.nowMs() + backoffMs;
-        if (failure != null || answer.coordinators().isEmpty()) return;
-        var row = answer.coordinators().getFirst();
-        if (row.errorCode() == Errors.NONE) {
-            coordinator = new Endpoint(row.host(), row.port());
-            beat(links.nowMs());
-        } else if (!Errors.retriable(row.errorCode())) {
-            throw new Refused(row.errorCode(), "group " + groupId, row.errorMessage());
+        lastPollMs = links.nowMs();
+        State state = locked(membership::state);
+        if (state == State.UNSUBSCRIBED) return;
+        RuntimeException why = failure;
+        if (why != null) {
+            failure = null;
+            throw why;
         }
+        if (state == State.EXPELLED) drop();
+        if (target != null) approach();
+        beat();
+        if (isTicking) return;
+        isTicking = true;
+        links.loop().insist(this::tick);
     }
 
-    /// Topics that match a pattern of the program come and go.
-    private void lookForTopics(long nowMs) {
-        if (!given.isEmpty() || !expression.isEmpty() || !isSubscribed()) return;
-        boolean isNone = topics().isEmpty();
-        long everyMs = settings.get(
-                isNone ? ConnectionSettings.RETRY_BACKOFF_MAX_MS : ConnectionSettings.METADATA_MAX_AGE_MS);
-        if (nowMs - topicsAskedMs < everyMs) return;
-        topicsAskedMs = nowMs;
-        List<String> now = List.copyOf(parts.topics(given));
-        synchronized (lock) {
-            if (now.equals(topics)) return;
-            topics = now;
-            beatAtMs = nowMs;
+    private void drop() {
+        try {
+            held.lose();
+        } finally {
+            synchronized (membership) {
+                membership.dropped();
+            }
         }
     }
 
@@ -223,137 +191,143 @@ public final class HeartbeatMember implements GroupMember {
     private void tick() {
         if (closed) return;
         links.loop().at(links.nowNanos() + TICK_MS * 1_000_000L, this::tick);
-        long nowMs = links.nowMs();
-        if (nowMs - lastPollMs <= settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS)) {
-            if (generation() > 0) beat(nowMs);
+        if (links.nowMs() - lastPollMs <= pollMsMax) {
+            if (isSettled()) beat();
             return;
         }
-        if (generation() < 0 || coordinator == null) return;
-        links.ask(coordinator, request(LEAVES));
-        out();
+        ConsumerGroupHeartbeatRequest farewell = locked(membership::expire);
+        if (farewell == null) return;
+        LOG.warn("The consumer leaves group {}: it was not polled for {} ms. Raise max.poll.interval.ms, or lower"
+                + " max.poll.records", context.groupId(), pollMsMax);
+        // Sent later, it could overtake the heartbeat that joins again. Unsent, the session ends by itself.
+        Endpoint at = coordinator.known();
+        if (at != null) links.ask(at, farewell);
     }
 
-    /// No member any more; the next poll joins anew.
-    private void out() {
-        synchronized (lock) {
-            epoch = JOINS;
-            owned = List.of();
-            beatAtMs = links.nowMs();
-        }
-        inbox.add(parts::lose);
-    }
-
-    private void beat(long nowMs) {
-        Endpoint at = coordinator;
-        int said;
-        synchronized (lock) {
-            if (!subscribed || at == null || isBeating || nowMs < beatAtMs) return;
-            isBeating = true;
-            beatAtMs = Long.MAX_VALUE;
-            said = epoch;
-        }
-        links.ask(at, request(said)).whenComplete((answer, failure) ->
-                heard((ConsumerGroupHeartbeatResponse) answer, failure));
-    }
-
-    private ConsumerGroupHeartbeatRequest request(int epoch) {
-        synchronized (lock) {
-            String rack = settings.get(ConsumerSettings.CLIENT_RACK);
-            boolean isByName = expression.isEmpty();
-            return ConsumerGroupHeartbeatRequest.DEFAULT.withGroupId(groupId).withMemberId(memberId)
-                    .withMemberEpoch(epoch).withInstanceId(instanceId).withRackId(rack.isEmpty() ? null : rack)
-                    .withRebalanceTimeoutMs(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS))
-                    .withSubscribedTopicNames(isByName ? topics : null)
-                    .withSubscribedTopicRegex(isByName ? null : expression)
-                    .withServerAssignor(settings.find(ConsumerSettings.GROUP_REMOTE_ASSIGNOR).orElse(null))
-                    .withTopicPartitions(epoch == JOINS ? List.of() : owned);
-        }
-    }
-
-    /// On the loop.
-    private void heard(ConsumerGroupHeartbeatResponse answer, Throwable failure) {
+    /// Sends a heartbeat if one is due. On any thread.
+    private void beat() {
         long nowMs = links.nowMs();
-        synchronized (lock) {
-            isBeating = false;
-            if (!subscribed) return;
-            beatAtMs = Math.min(beatAtMs, nowMs + (failure != null ? backoffMs : answer.heartbeatIntervalMs()));
-        }
-        if (failure != null) {
-            coordinator = null;
+        if (closed || failure != null || nowMs < locked(membership::dueMs)) return;
+        Endpoint at = coordinator.known();
+        if (at == null) {
+            find();
             return;
         }
-        switch (answer.errorCode()) {
-            case Errors.NONE -> {
-                synchronized (lock) {
-                    epoch = answer.memberEpoch();
-                }
-                if (answer.assignment() != null) inbox.add(() -> take(answer.assignment(), true));
-            }
-            case Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH -> out();
-            case Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE -> {
-                coordinator = null;
-                beatSoon(0);
-            }
-            case Errors.COORDINATOR_LOAD_IN_PROGRESS -> beatSoon(backoffMs);
-            default -> inbox.add(() -> {
-                throw new Refused(answer.errorCode(), "group " + groupId, answer.errorMessage());
+        // Under the lock, so that it is not overtaken by the heartbeat that leaves.
+        synchronized (membership) {
+            ConsumerGroupHeartbeatRequest request = membership.beat(nowMs);
+            if (request == null) return;
+            links.ask(at, request).whenComplete((answer, why) -> {
+                if (why == null) heard(at, request, (ConsumerGroupHeartbeatResponse) answer, nowMs);
+                else unheard(at, request, why);
             });
         }
     }
 
-    /// @param asks whether to ask for the names of topics that are not known yet
-    private void take(ConsumerGroupHeartbeatResponse.Assignment target, boolean asks) {
+    private void find() {
+        if (isFinding) return;
+        isFinding = true;
+        coordinator.find().whenComplete((_, why) -> {
+            isFinding = false;
+            if (why == null) beat();
+            else if (!CoordinatorFinder.passes(why)) fail(CoordinatorFinder.unchecked(why));
+        });
+    }
+
+    private void fail(RuntimeException why) {
+        if (!isSubscribed()) return;
+        failure = why instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION
+                ? new Refused(refused.code(), "group " + context.groupId(), "the cluster does not offer"
+                        + " group.protocol=consumer; set group.protocol=classic (" + refused.words() + ")") : why;
+        context.inbox().nudge();
+    }
+
+    private void unheard(Endpoint at, ConsumerGroupHeartbeatRequest request, Throwable why) {
+        if (why instanceof Unreachable) coordinator.forget(at);
+        else fail(CoordinatorFinder.unchecked(why));
+        synchronized (membership) {
+            membership.failed(request, links.nowMs());
+        }
+    }
+
+    /// On the loop.
+    private void heard(
+            Endpoint at, ConsumerGroupHeartbeatRequest request, ConsumerGroupHeartbeatResponse answer, long sentMs) {
+        long nowMs = links.nowMs();
+        context.observer().took(Timed.HEARTBEAT, nowMs - sentMs);
+        if (CoordinatorFinder.hasMoved(answer.errorCode())) coordinator.forget(at);
+        switch (locked(() -> membership.answered(request, answer, nowMs))) {
+            case NOTHING -> { }
+            case TAKE -> context.inbox().addForPoll(() -> aim(answer.assignment(), nowMs));
+            case LOSE -> context.inbox().nudge();
+            case FAIL -> {
+                context.observer().rebalanceFailed();
+                fail(new Refused(answer.errorCode(), "group " + context.groupId(), answer.errorMessage()));
+            }
+        }
+    }
+
+    private void aim(Assignment assignment, long heardMs) {
+        target = assignment;
+        targetMs = heardMs;
+        namesAsked = 0;
+        askNamesMs = heardMs;
+    }
+
+    /// Takes what the member is to read. Topics come by their ids; one whose name is not learnt at the first asking
+    /// does not hold up the others, and is asked for again and again.
+    private void approach() {
+        Assignment aimed = target;
+        if (!locked(() -> membership.isTarget(aimed))) {
+            target = null;
+            return;
+        }
+        if (links.nowMs() < askNamesMs) return;
+        List<Uuid> unknown = aimed.topicPartitions().stream().map(each -> each.topicId())
+                .filter(id -> context.leaders().nameOf(id) == null).toList();
+        if (unknown.isEmpty()) {
+            target = null;
+            take(aimed);
+            return;
+        }
+        askNamesMs = Long.MAX_VALUE;
+        context.leaders().learn(unknown).whenComplete((_, _) -> context.inbox().addForPoll(() -> {
+            if (target != aimed || !locked(() -> membership.isTarget(aimed))) return;
+            boolean areAllKnown = unknown.stream().allMatch(id -> context.leaders().nameOf(id) != null);
+            askNamesMs = links.nowMs() + (areAllKnown ? 0 : links.patience().retry().ms(++namesAsked, links.random()));
+            if (!areAllKnown && namesAsked == 1) take(aimed);
+        }));
+    }
+
+    private void take(Assignment assignment) {
         var partitions = new ArrayList<TopicPartition>();
         var ids = new ArrayList<ConsumerGroupHeartbeatRequest.TopicPartitions>();
-        var unknown = new ArrayList<Uuid>();
-        for (var topic : target.topicPartitions()) {
-            String name = leaders.nameOf(topic.topicId());
-            if (name == null) {
-                unknown.add(topic.topicId());
-                continue;
-            }
+        for (var topic : assignment.topicPartitions()) {
+            String name = context.leaders().nameOf(topic.topicId());
+            if (name == null) continue;
             for (int each : topic.partitions()) partitions.add(new TopicPartition(name, each));
             ids.add(new ConsumerGroupHeartbeatRequest.TopicPartitions(topic.topicId(), topic.partitions()));
         }
-        if (asks && !unknown.isEmpty()) {
-            leaders.learn(unknown).whenComplete((_, _) -> inbox.add(() -> take(target, false)));
-            return;
-        }
-        parts.take(Assignor.range(), new Assignor.Share(partitions, null));
-        synchronized (lock) {
-            owned = ids;
-            beatAtMs = links.nowMs();
-        }
-        beat(links.nowMs());
-    }
-
-    @Override
-    public void commitRefused(short error) {
-        switch (error) {
-            case Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE -> coordinator = null;
-            case Errors.STALE_MEMBER_EPOCH, Errors.UNKNOWN_MEMBER_ID -> beatSoon(0);
-            default -> { }
-        }
-    }
-
-    /// A static member only says that it will be back (KIP-345).
-    @Override
-    public void unsubscribe(String reason) {
-        boolean isIn = generation() > 0 && coordinator != null;
-        synchronized (lock) {
-            subscribed = false;
-        }
-        if (isIn) {
-            try {
-                links.await(links.ask(coordinator, request(instanceId == null ? LEAVES : IS_AWAY)),
-                        links.nowMs() + LEAVE_MS_MAX);
-            } catch (Unreachable | Refused e) {
-                // It will be missed, which is the same, only later.
+        long begunMs = targetMs;
+        held.take(partitions, () -> {
+            context.observer().took(Timed.REBALANCE, links.nowMs() - begunMs);
+            synchronized (membership) {
+                membership.owns(ids);
             }
-        }
-        synchronized (lock) {
-            epoch = JOINS;
-            owned = List.of();
+        });
+    }
+
+    @Override
+    public void unsubscribe(GroupMembershipOperation how, long deadlineMs) {
+        boolean isBack = instanceId != null && how != GroupMembershipOperation.LEAVE_GROUP;
+        ConsumerGroupHeartbeatRequest farewell = locked(() -> membership.unsubscribe(isBack));
+        failure = null;
+        if (farewell == null || how == GroupMembershipOperation.REMAIN_IN_GROUP && !isBack) return;
+        try {
+            Endpoint at = links.await(coordinator.find(), deadlineMs);
+            links.await(links.ask(at, farewell), deadlineMs);
+        } catch (Unreachable | Refused e) {
+            // It will be missed, which is the same, only later.
         }
     }
 

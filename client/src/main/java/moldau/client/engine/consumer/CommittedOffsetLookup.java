@@ -1,0 +1,107 @@
+package moldau.client.engine.consumer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import moldau.base.Endpoint;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.wire.Errors;
+import moldau.wire.message.OffsetFetchRequest;
+import moldau.wire.message.OffsetFetchResponse;
+
+/// Asks the coordinator where the group goes on with partitions that are new to this consumer. On the consumer's
+/// thread.
+public final class CommittedOffsetLookup {
+    private final ConsumerContext context;
+    private final CoordinatorFinder coordinator;
+    private final RecordFetcher fetcher;
+
+    public CommittedOffsetLookup(ConsumerContext context, CoordinatorFinder coordinator, RecordFetcher fetcher) {
+        this.context = context;
+        this.coordinator = coordinator;
+        this.fetcher = fetcher;
+    }
+
+    /// Asks for all partitions that want it and are not being asked for.
+    public void ask() {
+        var missing = new ArrayList<ReadPosition>();
+        long nowMs = context.links().nowMs();
+        for (ReadPosition each : fetcher.readings()) {
+            if (each.wantsCommitted && !each.asking && nowMs >= each.notBeforeMs) missing.add(each);
+        }
+        if (missing.isEmpty()) return;
+        for (ReadPosition each : missing) each.asking = true;
+        OffsetFetchRequest request = request(missing);
+        coordinator.find().whenComplete((at, unfound) -> {
+            if (unfound != null) {
+                context.inbox().add(() -> failed(missing, unfound));
+                return;
+            }
+            context.links().ask(at, request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
+                if (why instanceof Unreachable) coordinator.forget(at);
+                context.inbox().add(why != null ? () -> failed(missing, why)
+                        : () -> answered(at, missing, (OffsetFetchResponse) answer));
+            });
+        });
+    }
+
+    /// Offsets that a transaction is just committing are waited for: who begins before them does its work twice.
+    private OffsetFetchRequest request(List<ReadPosition> missing) {
+        var byTopic = new LinkedHashMap<String, List<Integer>>();
+        for (ReadPosition each : missing) {
+            byTopic.computeIfAbsent(each.partition.topic(), _ -> new ArrayList<>()).add(each.partition.partition());
+        }
+        var rows = new ArrayList<OffsetFetchRequest.GroupTopic>();
+        byTopic.forEach((topic, partitions) -> rows.add(
+                OffsetFetchRequest.GroupTopic.DEFAULT.withName(topic).withPartitionIndexes(partitions)));
+        return OffsetFetchRequest.DEFAULT.withRequireStable(true).withGroups(List.of(
+                OffsetFetchRequest.Group.DEFAULT.withGroupId(context.groupId()).withTopics(rows)));
+    }
+
+    private void answered(Endpoint at, List<ReadPosition> missing, OffsetFetchResponse answer) {
+        var found = new HashMap<TopicPartition, OffsetFetchResponse.GroupPartition>();
+        for (var group : answer.groups()) {
+            if (group.errorCode() != Errors.NONE) {
+                if (CoordinatorFinder.hasMoved(group.errorCode())) coordinator.forget(at);
+                failed(missing, new Refused(group.errorCode(), "group " + context.groupId(), null));
+                return;
+            }
+            for (var topic : group.topics()) {
+                for (var row : topic.partitions()) {
+                    found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
+                }
+            }
+        }
+        Refused refusal = null;
+        for (ReadPosition each : missing) {
+            each.asking = false;
+            if (!each.wantsCommitted) continue;
+            var row = found.get(each.partition);
+            short error = row == null ? Errors.NETWORK_EXCEPTION : row.errorCode();
+            if (error != Errors.NONE) {
+                holdBack(each);
+                if (!Errors.retriable(error)) refusal = new Refused(error, each.partition.toString(), null);
+            } else if (row.committedOffset() >= 0) {
+                each.seek(row.committedOffset(), row.committedLeaderEpoch());
+            } else {
+                each.wantsCommitted = false;
+            }
+        }
+        if (refusal != null) throw refusal;
+    }
+
+    private void failed(List<ReadPosition> missing, Throwable why) {
+        missing.forEach(this::holdBack);
+        if (!CoordinatorFinder.passes(why)) throw CoordinatorFinder.unchecked(why);
+    }
+
+    private void holdBack(ReadPosition reading) {
+        reading.asking = false;
+        if (reading.wantsCommitted) reading.notBeforeMs = context.links().nowMs() + context.backoffMs();
+    }
+}

@@ -1,0 +1,183 @@
+package moldau.client.engine.consumer;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.client.RebalanceListener;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.WakeupException;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.CommitFailedException;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerObserver.Timed;
+import moldau.client.engine.group.HeldPartitions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Does what the group decides: commits if the consumer does that by itself, tells the program's listener, and has
+/// the fetcher read other partitions. On the consumer's thread.
+///
+/// Whatever the listener throws ends the poll, and the next one goes on from there. Partitions that were to be given
+/// up are gone all the same, unless the listener was only woken or interrupted: then it gets another chance to commit.
+/// No record of a new partition is handed out until the listener has heard of it without failing.
+public final class PartitionHandover implements HeldPartitions {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
+    /// How long giving partitions up may be held up by a commit.
+    public static final long COMMIT_MS_MAX = 5_000;
+
+    private final ConsumerContext context;
+    private final RecordFetcher fetcher;
+    private final boolean autoCommits;
+    private final Set<TopicPartition> unannounced = new TreeSet<>();
+    private OffsetCommitter committer;
+    private RebalanceListener listener = RebalanceListener.NONE;
+    /// What is to be read; null when that is so.
+    private Set<TopicPartition> target;
+    private Runnable taken;
+    private long commitAtMs;
+    /// The number of the last automatic commit, and of the last commit before partitions were given up.
+    private long lastAutomatic;
+    private long lastOfOwner;
+    private long letGoAtMs;
+
+    public PartitionHandover(ConsumerContext context, RecordFetcher fetcher) {
+        this.context = context;
+        this.fetcher = fetcher;
+        this.autoCommits = !context.groupId().isEmpty() && context.settings().get(ConsumerSettings.ENABLE_AUTO_COMMIT);
+        this.commitAtMs = nowMs() + context.settings().get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
+    }
+
+    /// The committer needs the member, and that needs this; so it is given after both are made.
+    public void commitBy(OffsetCommitter committer) {
+        this.committer = committer;
+    }
+
+    public void tell(RebalanceListener listener) {
+        this.listener = listener;
+    }
+
+    private long nowMs() {
+        return context.links().nowMs();
+    }
+
+    @Override
+    public Set<TopicPartition> owned() {
+        return fetcher.assignment();
+    }
+
+    @Override
+    public void take(Collection<TopicPartition> partitions, Runnable taken) {
+        this.target = new TreeSet<>(partitions);
+        this.taken = taken;
+        goOn();
+    }
+
+    /// Takes what is to be taken, if anything is left of that.
+    public void goOn() {
+        Set<TopicPartition> aimed = target;
+        if (aimed == null) return;
+        Set<TopicPartition> gone = owned();
+        gone.removeAll(aimed);
+        if (!gone.isEmpty()) revoke(gone, nowMs() + COMMIT_MS_MAX);
+        else if (unannounced.isEmpty()) commitAndWait(nowMs() + COMMIT_MS_MAX);
+        // The listener may have unsubscribed.
+        if (target != aimed) return;
+        for (ReadPosition each : fetcher.assign(aimed)) {
+            each.resume();
+            unannounced.add(each.partition);
+        }
+        unannounced.retainAll(aimed);
+        timed(Timed.PARTITIONS_ASSIGNED, () -> listener.assigned(List.copyOf(unannounced)));
+        unannounced.clear();
+        if (target != aimed) return;
+        target = null;
+        taken.run();
+    }
+
+    @Override
+    public void giveUp() {
+        giveUp(nowMs() + COMMIT_MS_MAX);
+    }
+
+    /// As above.
+    ///
+    /// @param deadlineMs of the automatic commit
+    public void giveUp(long deadlineMs) {
+        target = null;
+        Set<TopicPartition> all = owned();
+        if (!all.isEmpty()) revoke(all, deadlineMs);
+    }
+
+    private void revoke(Set<TopicPartition> gone, long deadlineMs) {
+        commitAndWait(deadlineMs);
+        boolean keeps = false;
+        try {
+            timed(Timed.PARTITIONS_REVOKED, () -> listener.revoked(new TreeSet<>(gone)));
+        } catch (WakeupException | InterruptException e) {
+            keeps = true;
+            throw e;
+        } finally {
+            if (!keeps) drop(gone);
+            lastOfOwner = committer.count();
+            letGoAtMs = nowMs() + COMMIT_MS_MAX;
+        }
+    }
+
+    @Override
+    public void lose() {
+        target = null;
+        Set<TopicPartition> all = owned();
+        if (all.isEmpty()) return;
+        try {
+            timed(Timed.PARTITIONS_LOST, () -> listener.lost(new TreeSet<>(all)));
+        } finally {
+            drop(all);
+        }
+    }
+
+    private void drop(Set<TopicPartition> gone) {
+        Set<TopicPartition> kept = owned();
+        kept.removeAll(gone);
+        fetcher.assign(kept);
+        unannounced.removeAll(gone);
+    }
+
+    @Override
+    public boolean isLettingGo() {
+        return nowMs() < letGoAtMs && !committer.areDone(lastOfOwner);
+    }
+
+    private void timed(Timed what, Runnable call) {
+        long begunMs = nowMs();
+        call.run();
+        context.observer().took(what, nowMs() - begunMs);
+    }
+
+    /// If the consumer commits by itself and it is time: what was returned by the polls before counts as done.
+    public void commitInTime() {
+        if (!autoCommits || nowMs() < commitAtMs || !committer.areDone(lastAutomatic)) return;
+        commitAtMs = nowMs() + context.settings().get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
+        lastAutomatic = committer.count() + 1;
+        committer.commitLater(fetcher.positions(), this::noteFailure);
+    }
+
+    /// If the consumer commits by itself, does so now.
+    public void commitAndWait(long deadlineMs) {
+        if (!autoCommits || owned().isEmpty()) return;
+        try {
+            committer.commit(fetcher.positions(), deadlineMs, () -> { });
+        } catch (Refused | Unreachable | CommitFailedException e) {
+            noteFailure(e);
+        }
+    }
+
+    /// Records may be read twice: that is what committing by itself promises.
+    private void noteFailure(RuntimeException why) {
+        if (why == null) return;
+        LOG.warn("Group {} has not taken an automatic commit: {}", context.groupId(), why.getMessage());
+    }
+}

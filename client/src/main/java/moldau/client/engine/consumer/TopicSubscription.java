@@ -1,0 +1,108 @@
+package moldau.client.engine.consumer;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import moldau.client.Refused;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.engine.group.GroupMember;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
+
+/// Asks the cluster about the topics that a member wants, by either protocol and without blocking. On the consumer's
+/// thread.
+///
+/// Topics that are named are asked for until they are there, which has them made where that is allowed, and shows
+/// names that are invalid or forbidden. A pattern is matched against all topics each `metadata.max.age.ms`.
+public final class TopicSubscription {
+    private final ConsumerContext context;
+    private final GroupMember member;
+    private List<String> names = List.of();
+    private Pattern pattern;
+    private boolean isMatched;
+    /// Counts the program's changes of mind, so that an answer about what it wanted before is passed over.
+    private int version;
+    private long askAtMs = Long.MAX_VALUE;
+
+    public TopicSubscription(ConsumerContext context, GroupMember member) {
+        this.context = context;
+        this.member = member;
+    }
+
+    public void named(List<String> topics) {
+        member.subscribe(topics);
+        if (pattern != null || !topics.equals(names)) watch(topics, null);
+    }
+
+    /// What is read goes on being read until the pattern has been matched.
+    public void matching(Pattern pattern) {
+        member.subscribe(member.topics());
+        watch(List.of(), pattern);
+    }
+
+    /// There is nothing to ask about.
+    public void forget() {
+        watch(List.of(), null);
+    }
+
+    private void watch(List<String> names, Pattern pattern) {
+        this.names = names;
+        this.pattern = pattern;
+        isMatched = false;
+        version++;
+        askAtMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();
+    }
+
+    /// Whether the member would join for nothing, and again in a moment.
+    public boolean isBeingMatched() {
+        return pattern != null && !isMatched && member.generation() < 0;
+    }
+
+    /// Asks if it is time.
+    public void look() {
+        if (context.links().nowMs() < askAtMs) return;
+        askAtMs = Long.MAX_VALUE;
+        int asked = version;
+        var question = pattern == null ? context.leaders().refresh(names) : context.links().askSomebody(
+                MetadataRequest.DEFAULT.withTopics(null).withAllowAutoTopicCreation(false),
+                context.leaders().endpoints());
+        question.whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
+            if (asked != version) return;
+            askAtMs = context.links().nowMs() + context.settings().get(ConnectionSettings.RETRY_BACKOFF_MAX_MS);
+            if (why != null) failed(why.getCause() == null ? why : why.getCause());
+            else if (answer instanceof MetadataResponse all) match(all);
+            else check();
+        }));
+    }
+
+    private static void failed(Throwable why) {
+        if (why instanceof Refused && !CoordinatorFinder.passes(why)) throw CoordinatorFinder.unchecked(why);
+    }
+
+    private void check() {
+        boolean areAllThere = true;
+        for (String each : names) {
+            var topic = context.leaders().topic(each);
+            short error = topic == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : topic.error();
+            if (error != Errors.NONE && !Errors.retriable(error)) throw TopicRefusal.of(error, each);
+            areAllThere &= error == Errors.NONE;
+        }
+        if (areAllThere) askAtMs = Long.MAX_VALUE;
+    }
+
+    private void match(MetadataResponse all) {
+        boolean passOver = context.settings().get(ConsumerSettings.EXCLUDE_INTERNAL_TOPICS);
+        List<String> found = all.topics().stream().filter(each -> !(each.isInternal() && passOver))
+                .map(MetadataResponse.Topic::name).filter(name -> name != null && pattern.matcher(name).matches())
+                .sorted().toList();
+        isMatched = true;
+        member.subscribe(found);
+        long maxAgeMs = context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS);
+        long nextMs = context.links().nowMs() + Math.min(maxAgeMs, Integer.MAX_VALUE);
+        // While none matches, the first one is looked for more often.
+        askAtMs = found.isEmpty() ? Math.min(askAtMs, nextMs) : nextMs;
+    }
+}

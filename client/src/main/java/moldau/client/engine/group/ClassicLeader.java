@@ -1,0 +1,100 @@
+package moldau.client.engine.group;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import moldau.base.fault.Malformed;
+import moldau.client.Assignor;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.net.Leaders;
+import moldau.wire.Errors;
+import moldau.wire.message.JoinGroupResponse;
+import moldau.wire.message.SyncGroupRequest;
+
+/// What the leader of a classic group does for one generation: it shares the partitions out, and watches whether
+/// the topics are still as they were then. On the consumer's thread.
+final class ClassicLeader {
+    private final ConsumerContext context;
+    private final List<Assignor.Member> members = new ArrayList<>();
+    /// What the members want, topics that are not there included.
+    private final Set<String> wanted = new TreeSet<>();
+    /// Partitions by topic; null until they are shared out.
+    private Map<String, Integer> sharedOut;
+    private long askedMs;
+
+    ClassicLeader(ConsumerContext context, List<JoinGroupResponse.Member> joined) {
+        this.context = context;
+        for (var each : joined) members.add(member(each));
+        for (var each : members) wanted.addAll(each.topics());
+    }
+
+    private static Assignor.Member member(JoinGroupResponse.Member row) {
+        try {
+            return GroupBytes.subscription(row.memberId(), row.groupInstanceId(), row.metadata());
+        } catch (Malformed e) {
+            // One member of a strange kind must not keep the others from reading.
+            return new Assignor.Member(row.memberId(), row.groupInstanceId(), List.of(), List.of(), -1, null);
+        }
+    }
+
+    /// Asks about the topics that members want.
+    CompletableFuture<Void> learn() {
+        return context.leaders().refresh(List.copyOf(wanted));
+    }
+
+    List<SyncGroupRequest.Assignment> shareOut(Assignor assignor) {
+        Assignor.Plan plan = assignor.assign(members, counts(wanted));
+        note(plan.counts());
+        var rows = new ArrayList<SyncGroupRequest.Assignment>();
+        plan.shares().forEach((id, share) ->
+                rows.add(new SyncGroupRequest.Assignment(id, GroupBytes.assignment(share))));
+        return rows;
+    }
+
+    /// A static leader that is back leaves all as it is, and goes on watching (KIP-814).
+    List<SyncGroupRequest.Assignment> keep() {
+        note(counts(wanted));
+        return List.of();
+    }
+
+    private void note(Map<String, Integer> counts) {
+        sharedOut = new TreeMap<>(counts);
+        sharedOut.keySet().retainAll(wanted);
+        askedMs = context.links().nowMs();
+    }
+
+    private Map<String, Integer> counts(Collection<String> topics) {
+        var counts = new TreeMap<String, Integer>();
+        for (String each : topics) {
+            Leaders.Topic topic = context.leaders().topic(each);
+            if (topic != null && topic.error() == Errors.NONE) counts.put(each, topic.partitions());
+        }
+        return counts;
+    }
+
+    /// Asks about the topics if it is time. One that was not there is asked for again and again, for it may be made
+    /// at any moment.
+    ///
+    /// @param own what this member wants now
+    /// @param changed runs in a later poll, if the group has to share out anew
+    void watch(Supplier<List<String>> own, Runnable changed) {
+        if (sharedOut == null) return;
+        long nowMs = context.links().nowMs();
+        long everyMs = context.settings().get(sharedOut.size() < wanted.size()
+                ? ConnectionSettings.RETRY_BACKOFF_MAX_MS : ConnectionSettings.METADATA_MAX_AGE_MS);
+        if (nowMs - askedMs < everyMs) return;
+        askedMs = nowMs;
+        var watched = new TreeSet<>(wanted);
+        watched.addAll(own.get());
+        context.leaders().refresh(List.copyOf(watched)).thenRun(() -> context.inbox().addForPoll(() -> {
+            if (!counts(watched).equals(sharedOut)) changed.run();
+        }));
+    }
+}

@@ -1,0 +1,90 @@
+package moldau.client.engine.group;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import moldau.base.Endpoint;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.engine.ConsumerContext;
+import moldau.wire.Errors;
+import moldau.wire.message.FindCoordinatorRequest;
+import moldau.wire.message.FindCoordinatorResponse;
+
+/// Knows where a consumer's group is coordinated, for heartbeats and commits alike. It never blocks and needs no
+/// poll, so a coordinator that moves while records are worked on is found again. Callable from any thread.
+public final class CoordinatorFinder {
+    private final ConsumerContext context;
+    private volatile Endpoint known;
+    private CompletableFuture<Endpoint> search;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    public CoordinatorFinder(ConsumerContext context) {
+        this.context = context;
+    }
+
+    /// Null while it is not known.
+    public Endpoint known() {
+        return known;
+    }
+
+    /// Looks once, unless it is known. All who ask meanwhile share the search, and two searches are a backoff apart.
+    ///
+    /// @return exceptionally with [Unreachable] if no broker answers, or with [Refused]
+    public synchronized CompletableFuture<Endpoint> find() {
+        if (known != null) return CompletableFuture.completedFuture(known);
+        if (search == null) {
+            search = new CompletableFuture<>();
+            long nowMs = context.links().nowMs();
+            context.after(nowMs < notBeforeMs ? notBeforeMs - nowMs : 0, this::ask);
+        }
+        return search;
+    }
+
+    private void ask() {
+        var request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(context.groupId()));
+        context.links().askSomebody(request, context.leaders().endpoints())
+                .whenComplete((answer, failure) -> heard((FindCoordinatorResponse) answer, failure));
+    }
+
+    private void heard(FindCoordinatorResponse answer, Throwable failure) {
+        Throwable why = failure != null ? failure : refusal(answer);
+        Endpoint found = why != null ? null
+                : new Endpoint(answer.coordinators().getFirst().host(), answer.coordinators().getFirst().port());
+        CompletableFuture<Endpoint> ended;
+        synchronized (this) {
+            known = found;
+            notBeforeMs = context.links().nowMs() + context.backoffMs();
+            ended = search;
+            search = null;
+        }
+        if (why == null) ended.complete(found);
+        else ended.completeExceptionally(why);
+    }
+
+    private Refused refusal(FindCoordinatorResponse answer) {
+        String subject = "group " + context.groupId();
+        if (answer.coordinators().isEmpty()) return new Refused(Errors.COORDINATOR_NOT_AVAILABLE, subject, null);
+        var row = answer.coordinators().getFirst();
+        return row.errorCode() == Errors.NONE ? null : new Refused(row.errorCode(), subject, row.errorMessage());
+    }
+
+    /// The broker at `at` is silent or does not coordinate the group. One that was found since stays known.
+    public synchronized void forget(Endpoint at) {
+        if (known != null && known.equals(at)) known = null;
+    }
+
+    /// Whether an error says that another broker has to be asked.
+    public static boolean hasMoved(short error) {
+        return error == Errors.NOT_COORDINATOR || error == Errors.COORDINATOR_NOT_AVAILABLE;
+    }
+
+    /// Whether it is worth asking again after that.
+    public static boolean passes(Throwable why) {
+        return why instanceof Unreachable || why instanceof Refused refused && Errors.retriable(refused.code());
+    }
+
+    /// What a request came to, as something to throw.
+    public static RuntimeException unchecked(Throwable why) {
+        return why instanceof RuntimeException e ? e : new IllegalStateException(why);
+    }
+}
