@@ -26,6 +26,7 @@ public final class Leaders {
     /// When somebody last told of the cluster, or nobody did for the first time since.
     private long heardMs;
     private boolean isUnheard;
+    private volatile List<MetadataResponse.Broker> brokers = List.of();
     private volatile double drawnMs = Double.NaN;
 
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
@@ -61,6 +62,12 @@ public final class Leaders {
     /// For how long nobody has told of the cluster; NaN if nobody ever has.
     public double ageMs() {
         return links.nowMs() - drawnMs;
+    }
+
+    /// Null if the broker names none, or is not known.
+    public String rack(int broker) {
+        for (var each : brokers) if (each.nodeId() == broker) return each.rack();
+        return null;
     }
 
     /// Where a broker listens; null if it is not known.
@@ -141,6 +148,7 @@ public final class Leaders {
         // Another is asked next: this one may be cut off from those who know.
         if (picture.isNewerThan(answer)) behind++;
         picture = picture.after(answer);
+        brokers = answer.brokers();
         drawnMs = links.nowMs();
     }
 }

@@ -117,6 +117,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
             this.partitioner = given.has(PARTITIONER) ? partitioner(given) : null;
             this.interceptors = interceptors(given);
             this.engine = ProducerEngine.open(ProducerEngine.Face.KAFKA, null, settings, metrics);
+            String thread = NETWORK_THREAD_PREFIX + " | " + clientId;
+            engine.links().loop().insist(() -> Thread.currentThread().setName(thread));
             metrics.watch(engine, settings.get(ProducerSettings.BUFFER_MEMORY));
             this.telemetry = new TelemetryPush(engine.links(), engine.leaders()::endpoints, registry,
                     settings.get(ConnectionSettings.ENABLE_METRICS_PUSH));

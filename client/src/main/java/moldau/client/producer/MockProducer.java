@@ -90,8 +90,12 @@ public class MockProducer<K, V> implements Producer<K, V> {
         this(Cluster.empty(), false, null, null, null);
     }
 
-    private void check(RuntimeException wanted) {
+    private void checkNotClosed() {
         if (closed) throw new IllegalStateException("This mock was closed before");
+    }
+
+    private void check(RuntimeException wanted) {
+        checkNotClosed();
         if (fenced) throw new ProducerFencedException(FENCED);
         if (wanted != null) throw wanted;
     }
@@ -170,6 +174,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
 
     @Override
     public synchronized Future<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
+        checkNotClosed();
         if (fenced) throw new KafkaException(FENCED, new ProducerFencedException(FENCED));
         check(sendException);
         byte[] key = keySerializer == null ? null
@@ -200,10 +205,11 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return record.partition();
     }
 
-    /// Completes all records.
+    /// Completes all records, also when it is fenced.
     @Override
     public synchronized void flush() {
-        check(flushException);
+        checkNotClosed();
+        if (flushException != null) throw flushException;
         while (!open.isEmpty()) completeNext();
     }
 

@@ -2,7 +2,9 @@ package moldau.client.engine.producer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import moldau.base.Random;
 import moldau.base.settings.Settings;
 import moldau.client.Event;
@@ -12,7 +14,8 @@ import moldau.client.net.Leaders;
 
 /// Which partition a record goes to that names none: its key decides, as with every Kafka client.
 /// Records without a key fill a batch of one partition and then go on to another (KIP-480), rather to
-/// one that takes them fast (KIP-794). Guarded by the [Accumulator]'s monitor.
+/// one that takes them fast (KIP-794), and if asked for to one that is led in the client's rack
+/// (KIP-1123). Guarded by the [Accumulator]'s monitor.
 final class Partitioning {
     private static final String IN_TURNS = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 
@@ -21,6 +24,9 @@ final class Partitioning {
     private final boolean isAdaptive;
     private final long availableNanos;
     private final int batchBytes;
+    /// Null if racks do not matter.
+    private final String rack;
+    private final IntFunction<String> racks;
     private final Random random;
     private final LongSupplier nowNanos;
     private final Map<String, Sticky> sticky = new HashMap<>();
@@ -31,7 +37,8 @@ final class Partitioning {
         int bytes = Integer.MAX_VALUE;
     }
 
-    Partitioning(Settings settings, Random random, LongSupplier nowNanos) {
+    /// @param racks of brokers
+    Partitioning(Settings settings, IntFunction<String> racks, Random random, LongSupplier nowNanos) {
         inTurns = settings.isGiven(ProducerSettings.PARTITIONER_CLASS);
         ignoresKeys = settings.get(ProducerSettings.PARTITIONER_IGNORE_KEYS);
         isAdaptive = settings.get(ProducerSettings.PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE);
@@ -39,6 +46,9 @@ final class Partitioning {
         availableNanos = isAdaptive && availableMs > 0
                 ? (availableMs + settings.get(ProducerSettings.LINGER_MS)) * 1_000_000 : Long.MAX_VALUE;
         batchBytes = Math.max(1, settings.get(ProducerSettings.BATCH_SIZE));
+        rack = settings.get(ProducerSettings.PARTITIONER_RACK_AWARE)
+                ? settings.get(ProducerSettings.CLIENT_RACK) : null;
+        this.racks = racks;
         this.random = random;
         this.nowNanos = nowNanos;
     }
@@ -84,16 +94,27 @@ final class Partitioning {
 
     /// Passes over partitions whose batches have waited for too long; if all have, over none.
     private int available(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
+        int near = rack == null ? -1 : inRack(topic, lanes);
+        if (near >= 0) return near;
         int first = random.below(topic.partitions());
         if (availableNanos == Long.MAX_VALUE) return withLeader(topic, first);
         for (int i = 0; i < topic.partitions(); i++) {
             int partition = (first + i) % topic.partitions();
-            BatchQueue lane = lanes.get(partition);
-            ProducerBatch oldest = lane == null ? null : lane.ready.peekFirst();
-            boolean isStuck = oldest != null && nowNanos.getAsLong() - oldest.bornNanos > availableNanos;
-            if (!isStuck && topic.leader(partition) != Leaders.NOBODY) return partition;
+            if (!isStuck(lanes.get(partition)) && topic.leader(partition) != Leaders.NOBODY) return partition;
         }
         return withLeader(topic, first);
+    }
+
+    private boolean isStuck(BatchQueue lane) {
+        ProducerBatch oldest = lane == null ? null : lane.ready.peekFirst();
+        return oldest != null && nowNanos.getAsLong() - oldest.bornNanos > availableNanos;
+    }
+
+    /// Any of those that are led in the client's rack and take records; -1 if there is none.
+    private int inRack(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
+        int[] near = IntStream.range(0, topic.partitions())
+                .filter(each -> rack.equals(racks.apply(topic.leader(each))) && !isStuck(lanes.get(each))).toArray();
+        return near.length == 0 ? -1 : near[random.below(near.length)];
     }
 
     /// That one, or the next that somebody leads.

@@ -57,8 +57,8 @@ public final class ProducerEngine {
         this.leaders = new Leaders(links, true);
         this.inUse = new TopicsInUse(links, leaders, settings);
         this.topics = new TopicLookup(links, leaders, inUse, limits.blockMs(), face == Face.KAFKA, observer);
-        this.gathered = new Accumulator(limits, new Partitioning(settings, links.random(), links::nowNanos),
-                links::nowNanos);
+        this.gathered = new Accumulator(limits,
+                new Partitioning(settings, leaders::rack, links.random(), links::nowNanos), links::nowNanos);
         this.machine = limits.transactionalId() == null ? null
                 : new TransactionMachine(limits.transactionalId(), face == Face.PLAIN);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);

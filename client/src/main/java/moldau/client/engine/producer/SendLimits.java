@@ -19,6 +19,9 @@ record SendLimits(
     /// @throws IllegalArgumentException if they contradict each other
     static SendLimits of(Settings s, ProducerEngine.Face face) {
         if (face == ProducerEngine.Face.KAFKA) checkAsKafka(s);
+        if (s.get(ProducerSettings.PARTITIONER_RACK_AWARE) && s.get(ProducerSettings.CLIENT_RACK).isBlank()) {
+            throw new IllegalArgumentException("partitioner.rack.aware needs to know the rack: set client.rack");
+        }
         String acks = s.get(ProducerSettings.ACKS);
         short acksCode = (short) (acks.equals("all") ? -1 : Integer.parseInt(acks));
         Codec codec = Codec.named(s.get(ProducerSettings.COMPRESSION_TYPE));

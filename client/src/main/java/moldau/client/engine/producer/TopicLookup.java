@@ -10,6 +10,8 @@ import moldau.client.common.Cluster;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
 
 /// What a producer has to know of a topic before it takes a record for it. Blocks the caller up to `max.block.ms`, and
 /// then throws [Refused] or [Unreachable].
@@ -108,17 +110,25 @@ public final class TopicLookup {
     /// Who leads and keeps the partitions of a topic, as of now.
     public Cluster cluster(String topic) {
         await(topic, -1);
-        return ClusterView.of(links.metadata(List.of(topic), false));
+        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
+                .withTopics(List.of(MetadataRequest.Topic.DEFAULT.withName(topic)));
+        // Any broker that is known will do: the bootstrap servers may be gone by now.
+        return ClusterView.of((MetadataResponse) links.await(links.askSomebody(request, leaders.endpoints())));
     }
 
-    /// As above, asked for again only when something has changed.
+    /// As above, asked for again only when something has changed, and as it was if nobody answers then.
     public Cluster clusterKnown(String topic) {
         Leaders.Topic now = await(topic, -1);
         Seen seen = clusters.get(topic);
-        if (seen == null || seen.topic != now) {
+        // In a callback the answer could not be read while it is waited for.
+        if (seen != null && (seen.topic == now || links.loop().isCurrent())) return seen.cluster;
+        try {
             seen = new Seen(now, cluster(topic));
-            clusters.put(topic, seen);
+        } catch (Unreachable silent) {
+            if (seen == null || silent.isInterruption()) throw silent;
+            seen = new Seen(now, seen.cluster);
         }
+        clusters.put(topic, seen);
         return seen.cluster;
     }
 }
