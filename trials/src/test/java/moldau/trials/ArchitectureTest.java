@@ -1,8 +1,10 @@
 package moldau.trials;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -12,6 +14,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,12 +24,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// The picture in docs/architecture.md, held by a machine: arrows between modules point down only,
-/// and only `moldau.base.os` touches clocks, threads, files and sockets.
+/// The picture in docs/architecture.md, held by a machine: arrows between modules point down only, packages make no
+/// circles, and only `moldau.base.os` touches clocks, threads, files and sockets.
 class ArchitectureTest {
     private static final JavaClasses MOLDAU = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("moldau");
+
+    private static final DescribedPredicate<JavaClass> MACHINERY =
+            resideInAnyPackage("moldau.client.engine..", "moldau.client.net..", "moldau.streams.engine..");
 
     /// Module to the modules it may see.
     private static final Map<String, Set<String>> MAY_SEE = new TreeMap<>(Map.ofEntries(
@@ -60,6 +67,52 @@ class ArchitectureTest {
                 .because("arrows in docs/architecture.md point down only");
     }
 
+    @TestFactory
+    Stream<DynamicTest> packagesMakeNoCircles() {
+        return Stream.of("broker", "cli", "client", "console", "server", "streams").map(module ->
+                DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
+                        .should().beFreeOfCycles().check(MOLDAU)));
+    }
+
+    /// The machinery speaks in the published types, so a published package that uses it closes a circle. Those that
+    /// hold the classes which programs make and start have to; no other may.
+    @Test
+    void fewPublishedPackagesEnterTheMachinery() {
+        noClasses().that(resideInAnyPackage("moldau.client..", "moldau.streams..").and(not(MACHINERY)))
+                .and().resideOutsideOfPackages("moldau.client", "moldau.client.producer", "moldau.client.consumer",
+                        "moldau.client.admin", "moldau.streams", "moldau.streams.state", "moldau.streams.topology")
+                .should().dependOnClassesThat(MACHINERY)
+                .check(MOLDAU);
+    }
+
+    /// Kafka's `common` and `consumer` have types that all others use; its `producer` and `admin` are on top.
+    @TestFactory
+    Stream<DynamicTest> nothingInTheClientUsesItsTop() {
+        return Stream.of("moldau.client.producer..", "moldau.client.admin..").map(top ->
+                DynamicTest.dynamicTest(top, () -> noClasses().that().resideInAPackage("moldau.client..")
+                        .and().resideOutsideOfPackage(top).should().dependOnClassesThat().resideInAPackage(top)
+                        .check(MOLDAU)));
+    }
+
+    /// Each package is a slice. The published ones of client and Streams are left out: Kafka's signatures refer to
+    /// each other in circles, and they are not ours to change.
+    private static SliceAssignment packagesOf(String module) {
+        boolean hasFace = module.equals("client") || module.equals("streams");
+        return new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                boolean counts = (type.getPackageName() + ".").startsWith("moldau." + module + ".")
+                        && (!hasFace || MACHINERY.test(type));
+                return counts ? SliceIdentifier.of(type.getPackageName()) : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages of " + module;
+            }
+        };
+    }
+
     @Test
     void onlyBaseOsTouchesTheMachine() {
         noClasses().that(inTheSimulatedPart())
@@ -90,9 +143,10 @@ class ArchitectureTest {
     /// Everything the simulator runs: all but the real machine and what faces people.
     private static DescribedPredicate<JavaClass> inTheSimulatedPart() {
         return resideInAPackage("moldau..")
-                .and(DescribedPredicate.not(resideInAnyPackage(
+                .and(not(resideInAnyPackage(
                         "moldau.base.os..", "moldau.base.sim..", "moldau.client..", "moldau.cli..", "moldau.streams..",
-                        "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..")));
+                        "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
+                                "moldau.schema..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {

@@ -83,6 +83,8 @@ public final class NodeProcess implements AutoCloseable {
                 "transaction.state.log.min.isr=1",
                 "share.coordinator.state.topic.replication.factor=1",
                 "share.coordinator.state.topic.min.isr=1",
+                // Records of tests are decades old: retention is not to take them while a slow machine is at work.
+                "log.initial.task.delay.ms=3600000",
                 "group.initial.rebalance.delay.ms=0"));
         lines.addAll(List.of(more));
         Files.write(file, lines);
