@@ -18,6 +18,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.server.ServerInvite;
+import moldau.cli.server.ServerRenew;
 import moldau.cli.server.ServerStart;
 import moldau.cli.server.ServerStatus;
 import moldau.cli.server.ServerStop;
@@ -41,7 +42,7 @@ import moldau.server.Version;
 final class Commands {
     /// Every command, with the verbs of which one follows it. Help, completion and the tests walk this.
     static final SequencedMap<String, List<String>> TABLE = table(
-            "server start stop status invite",
+            "server start stop status invite renew",
             "topics",
             "topic create describe alter trim delete",
             "produce",
@@ -72,6 +73,7 @@ final class Commands {
             moldau server stop        ends it in good order
             moldau server status      where it listens, since when
             moldau server invite      lets another machine join a secure node, by a token
+            moldau server renew       gives a secure node a new certificate
 
             moldau topics             all topics
             moldau topic create NAME  -p partitions, -r replicas, --retention 7d, --compact
@@ -91,7 +93,8 @@ final class Commands {
             moldau acl grant|revoke|explain alice read topic orders
 
             moldau cluster up         -n nodes, on this machine, in ./moldau-cluster
-            moldau cluster status     --watch; kill N, stop N, start N; down
+            moldau cluster status     of any cluster; --watch
+            moldau cluster kill|stop|start N, down
             moldau quorum status      who votes; join -c server.properties, leave N
             moldau broker ls          who holds what; drain N
             moldau balance            --plan, --apply; --replicas 3 where there are fewer
@@ -177,7 +180,8 @@ final class Commands {
             case "stop" -> ServerStop.run(terminal, rest);
             case "status" -> ServerStatus.run(terminal, rest);
             case "invite" -> ServerInvite.run(terminal, rest);
-            default -> throw Failure.unknownVerb("moldau server", verb, List.of("start", "stop", "status", "invite"));
+            case "renew" -> ServerRenew.run(terminal, rest);
+            default -> throw Failure.unknownVerb("moldau server", verb, TABLE.get("server"));
         };
     }
 

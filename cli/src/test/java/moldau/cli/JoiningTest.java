@@ -1,6 +1,8 @@
 package moldau.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import moldau.cli.local.NodeFile;
 import moldau.cli.terminal.Exit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,9 +62,9 @@ class JoiningTest {
         return said.out();
     }
 
-    /// Waits for what a quorum decides by itself.
+    /// Waits for what a cluster does by itself; during an election it may not answer.
     private static void until(String expected, String... words) throws InterruptedException {
-        while (!ok("", words).startsWith(expected)) Thread.sleep(50);
+        while (!Said.of("", List.of(words)).out().contains(expected)) Thread.sleep(50);
     }
 
     @AfterEach
@@ -81,11 +84,46 @@ class JoiningTest {
 
         String plan = ok("", "balance", "--replicas", "3", "--apply", "--yes", "-b", third);
         assertTrue(plan.startsWith("3 partitions change, 6 replicas are copied\n"), plan);
+        assertTrue(plan.endsWith("min.insync.replicas is 2\n"), plan);
+        assertEquals("created later: 1 partition, 3 replicas\n", ok("", "topic", "create", "later", "-b", first));
         processes.getFirst().destroyForcibly().waitFor();
 
         assertEquals(2, ok("", "consume", "events", "--from-beginning", "--exit", "-b", third).lines().count());
-        until("3 voters", "quorum", "status", "-b", third);
+        until("0 may fail: node 1 is not heard from", "quorum", "status", "-b", third);
+        until("2 of 3 nodes run", "cluster", "status", "-b", third);
+        Said refused = Said.of("", List.of("quorum", "leave", "2", "--yes", "-b", third));
+        assertTrue(refused.err().contains("M-2035 NO_MAJORITY"), refused.err());
         assertEquals(first, start("a", "--join", third), "it was made before, and is the same again");
+    }
+
+    @Test
+    @Tag("long")
+    void aFounderComesBackWithAnEmptiedDiskAndANodeGoesForGood() throws Exception {
+        String first = start("a", "--listen", "127.0.0.1");
+        String second = start("b", "--join", first);
+        until("2 voters", "quorum", "status", "-b", first);
+        start("c", "--join", first);
+        until("min.insync.replicas=2", "kafka-configs", "--describe", "--entity-type", "brokers", "--entity-default",
+                "--bootstrap-server", second);
+        ok("", "topic", "create", "events", "-p", "3", "-r", "2", "-b", second);
+        ok("one\ntwo\n", "produce", "events", "-p", "0", "-b", second);
+
+        processes.getFirst().destroyForcibly().waitFor();
+        Files.move(folder.resolve("a/moldau-node/data"), folder.resolve("lost"));
+        assertThrows(AssertionError.class, () -> start("a", "--listen", "127.0.0.1"), "it must not found another");
+        assertTrue(read(folder.resolve("a/said")).contains("M-2036 DATA_GONE"));
+        assertEquals(first, start("a", "--join", second));
+        until("; 1 may fail", "quorum", "status", "-b", first);
+        until("3 of 3 nodes run; 3 partitions, 0 without a leader, 0 with", "cluster", "status", "-b", first);
+
+        ok("", "quorum", "leave", "3", "--yes", "-b", first);
+        assertFalse(read(folder.resolve("c/moldau-node/server.properties")).contains("auto.join"));
+        processes.get(2).destroyForcibly().waitFor();
+        until("2 of 3 nodes run; 3 partitions, 0 without", "cluster", "status", "-b", first);
+        assertTrue(ok("", "broker", "drain", "3", "--yes", "-b", first).contains("unregister --id 3"));
+        until("0 with a replica behind", "cluster", "status", "-b", first);
+        assertTrue(ok("", "quorum", "status", "-b", first).startsWith("2 voters"));
+        assertEquals("one\ntwo\n", ok("", "consume", "events", "--from-beginning", "--exit", "-b", first));
     }
 
     @Test

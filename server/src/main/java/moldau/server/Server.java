@@ -124,6 +124,15 @@ public final class Server implements AutoCloseable {
         return "";
     }
 
+    /// Settings by which a client comes to the cluster as this node does, with its rights. They may hold secrets.
+    ///
+    /// @throws IllegalStateException if the node is no broker, or not ready
+    public Map<String, String> clientSettings() {
+        Map<String, String> settings = new NodeClients(node.settings()).ofNode(node);
+        if (settings == null) throw new IllegalStateException("only a broker that is ready has a way for clients");
+        return Map.copyOf(settings);
+    }
+
     /// Where its pages are, if it has any.
     public synchronized Optional<String> consoleAddress() {
         return Optional.ofNullable(endpoints == null ? null : endpoints.address());

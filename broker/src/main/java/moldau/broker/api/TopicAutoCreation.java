@@ -71,8 +71,14 @@ public final class TopicAutoCreation implements AutoCreation {
             default -> CreateTopicsRequest.Topic.DEFAULT
                     .withName(name)
                     .withNumPartitions(given(BrokerSettings.NUM_PARTITIONS))
-                    .withReplicationFactor((short) given(BrokerSettings.DEFAULT_REPLICATION_FACTOR));
+                    .withReplicationFactor(replication());
         };
+    }
+
+    /// Where the number is fitted to the cluster, the controller has to choose it.
+    private short replication() {
+        boolean isFitted = settings.get(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER);
+        return (short) (isFitted ? -1 : given(BrokerSettings.DEFAULT_REPLICATION_FACTOR));
     }
 
     /// What this broker was told; -1, the controller's default, if it was told nothing.

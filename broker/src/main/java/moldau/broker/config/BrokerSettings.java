@@ -234,6 +234,12 @@ public final class BrokerSettings {
             TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
                     .note("Event loops that serve connections and partitions."));
 
+    /// Ours: for clusters that begin with one node and grow.
+    public static final Setting<Boolean> MOLDAU_REPLICATION_FITS_CLUSTER =
+            TABLE.add(ofBoolean("moldau.replication.fits.cluster", false).internal()
+                    .note("Whether topics whose number of replicas comes from settings get fewer while the cluster"
+                            + " has fewer brokers."));
+
     /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =
             TABLE.add(ofLong("moldau.scrub.interval.ms", 604_800_000).atLeast(1000).internal()

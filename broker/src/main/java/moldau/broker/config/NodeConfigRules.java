@@ -45,6 +45,11 @@ public final class NodeConfigRules implements ConfigRules {
     }
 
     @Override
+    public boolean fitsReplicationToCluster() {
+        return file.effective().get(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER);
+    }
+
+    @Override
     public boolean isTopicDeletionEnabled() {
         return file.effective().get(BrokerSettings.DELETE_TOPIC_ENABLE);
     }

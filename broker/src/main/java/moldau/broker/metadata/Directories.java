@@ -126,9 +126,13 @@ public final class Directories {
 
     private DirectoryRefused unformatted() {
         return new DirectoryRefused("No `meta.properties` found in " + metadataDir
-                + " (have you run `kafka-storage.sh` to format the directory?)\n  to do: "
-                + "bin/kafka-storage.sh format --standalone -t $(bin/kafka-storage.sh random-uuid) "
-                + "-c server.properties");
+                + " (have you run `kafka-storage.sh` to format the directory?)\n  to do: for a node of a cluster that"
+                + " is there, new or with an emptied disk:\n    bin/kafka-storage.sh format --no-initial-controllers"
+                + " -t CLUSTER_ID -c server.properties\n    with the id that bin/kafka-cluster.sh cluster-id"
+                + " --bootstrap-server HOST:PORT tells; a controller then votes\n    by moldau quorum join, unless"
+                + " controller.quorum.voters names it\n  for a new cluster: the same on each node with one id of"
+                + " bin/kafka-storage.sh random-uuid; where\n    controller.quorum.voters is not set, format the first"
+                + " controller with --standalone instead");
     }
 
     private void agree(LogDir dir, MetaProperties first, MetaProperties it, Map<Uuid, LogDir> ids) {

@@ -1,14 +1,21 @@
 package moldau.cli.broker;
 
 import java.util.List;
+import moldau.cli.local.NewNode;
 import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.client.net.Links;
 
 /// `moldau balance --plan|--apply`: evens out how many partitions brokers hold and lead. With
 /// `--replicas` what has fewer gets so many first, as after a cluster has grown.
 public final class Balance {
+    /// The broker that is asked may hear of the last move a little after the controller.
+    private static final long HEARSAY_MS_MAX = 5_000;
+
     private Balance() {}
 
     public static int run(Terminal terminal, List<String> words) {
@@ -22,13 +29,48 @@ public final class Balance {
         if (given.has("--replicas") && (replicas < 1 || replicas > 100)) {
             throw given.grammar().misused("--replicas is 1 to 100");
         }
-        return Session.run(terminal, given, null, cluster -> {
-            var moving = new Moving(terminal, cluster);
-            Plan plan = moving.plan().atLeast(replicas).balance();
-            moving.show(plan);
-            if (!given.has("--apply") || plan.changes().isEmpty()) return Exit.OK;
-            if (!Session.isConfirmed(terminal, given, "moves them")) return Exit.FAILED;
-            return moving.run(plan);
-        });
+        return Session.run(terminal, given, null, cluster -> balance(terminal, given, cluster, replicas));
+    }
+
+    /// @param replicas 0 to leave their numbers as they are
+    private static int balance(Terminal terminal, Arguments given, ClusterClients cluster, int replicas) {
+        var moving = new Moving(terminal, cluster);
+        Plan plan = moving.plan().atLeast(replicas).balance().without(moving.leaderless());
+        moving.show(plan);
+        boolean raises = replicas > 0
+                && showDefaults(terminal, ReplicationDefaults.of(cluster), Math.min(replicas, plan.loads().size()));
+        if (!given.has("--apply") || plan.changes().isEmpty() && !raises) return Exit.OK;
+        if (!Session.isConfirmed(terminal, given, plan.changes().isEmpty() ? "sets it" : "moves them")) {
+            return Exit.FAILED;
+        }
+        int exit = moving.run(plan);
+        if (raises) raiseInSync(terminal, cluster);
+        return exit;
+    }
+
+    /// What becomes of topics that are made later.
+    ///
+    /// @return whether `min.insync.replicas` is to be raised
+    private static boolean showDefaults(Terminal terminal, ReplicationDefaults defaults, int replicas) {
+        if (defaults.replicas() > 0 && defaults.replicas() < replicas) {
+            terminal.err().println("warning new topics will still get " + defaults.replicas() + ": raise"
+                    + " default.replication.factor and offsets.topic.replication.factor in the settings of every node");
+        }
+        if (!defaults.isInSyncLow() || replicas < NewNode.REPLICAS) return false;
+        terminal.out().println("min.insync.replicas of the cluster becomes " + NewNode.IN_SYNC);
+        return true;
+    }
+
+    private static void raiseInSync(Terminal terminal, ClusterClients cluster) {
+        Links links = cluster.admin().links();
+        long deadlineMs = links.nowMs() + HEARSAY_MS_MAX;
+        while (!ReplicationDefaults.raiseInSync(cluster)) {
+            if (links.nowMs() < deadlineMs && links.pause()) continue;
+            throw Failure.of(Exit.FAILED, "M-2032 NOT_IN_SYNC", "min.insync.replicas stays 1, for some partitions"
+                    + " would take no records with " + NewNode.IN_SYNC)
+                    .hint("which are behind", "moldau cluster status")
+                    .hint("when none is", "the same command again");
+        }
+        terminal.out().println("min.insync.replicas is " + NewNode.IN_SYNC);
     }
 }

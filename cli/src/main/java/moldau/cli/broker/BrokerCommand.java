@@ -1,5 +1,7 @@
 package moldau.cli.broker;
 
+import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -8,6 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.TopicPartition;
 import moldau.wire.message.MetadataResponse;
 
 /// `moldau broker ls|drain`.
@@ -44,8 +47,7 @@ public final class BrokerCommand {
 
     private static MetadataResponse.Broker at(MetadataResponse heard, int broker) {
         for (MetadataResponse.Broker each : heard.brokers()) if (each.nodeId() == broker) return each;
-        throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "broker " + broker + " is not in the cluster")
-                .hint("those that are", "moldau broker ls");
+        throw unknown(broker);
     }
 
     private static int drain(Terminal terminal, List<String> words) {
@@ -58,18 +60,48 @@ public final class BrokerCommand {
     }
 
     private static int drain(Terminal terminal, Arguments given, ClusterClients cluster, int broker) {
-        at(cluster.admin().links().metadata(List.of(), false), broker);
         var moving = new Moving(terminal, cluster);
-        Plan plan = moving.plan().drain(broker);
+        Plan plan = moving.plan();
+        boolean isThere = plan.loads().stream().anyMatch(each -> each.broker() == broker);
+        if (!isThere && plan.heldBy(broker).isEmpty() && !isRegistered(cluster, broker)) throw unknown(broker);
+        PrintStream out = terminal.out();
+        if (!isThere) out.println("broker " + broker + " does not run: what it held is copied from other replicas");
+        plan.drain(broker).without(moving.leaderless());
         moving.show(plan);
-        int stays = 0;
-        for (Plan.Load each : plan.loads()) if (each.broker() == broker) stays = each.replicasThen();
-        if (stays > 0) {
-            terminal.out().println(stays + " replicas stay on broker " + broker
+        var stuck = new ArrayList<>(plan.heldBy(broker));
+        int stays = stuck.size();
+        stuck.retainAll(moving.leaderless());
+        if (stays > stuck.size()) {
+            out.println(stays - stuck.size() + " replicas stay on broker " + broker
                     + ", for no other broker could hold them; it will not lead them");
+            if (!isThere) out.println("  to have them again, let another broker join and repeat this");
         }
-        if (given.has("--dry-run") || plan.changes().isEmpty()) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, "drains broker " + broker)) return Exit.FAILED;
-        return moving.run(plan);
+        if (!given.has("--dry-run") && !plan.changes().isEmpty()) {
+            if (!Session.isConfirmed(terminal, given, "drains broker " + broker)) return Exit.FAILED;
+            moving.run(plan);
+        }
+        if (!stuck.isEmpty()) throw leaderless(broker, stuck);
+        if (!isThere && stays == 0 && !given.has("--dry-run")) {
+            out.println("if it is gone for good: bin/kafka-cluster.sh unregister --id " + broker
+                    + " --bootstrap-server " + cluster.address() + "; if it votes, moldau quorum leave " + broker);
+        }
+        return Exit.OK;
+    }
+
+    private static boolean isRegistered(ClusterClients cluster, int broker) {
+        return cluster.admin().describeCluster(true).brokers().stream().anyMatch(each -> each.brokerId() == broker);
+    }
+
+    private static Failure unknown(int broker) {
+        return Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "broker " + broker + " is not in the cluster")
+                .hint("those that are", "moldau broker ls");
+    }
+
+    private static Failure leaderless(int broker, List<TopicPartition> partitions) {
+        return Failure.of(Exit.FAILED, "M-2033 NO_COPY", partitions.size() + " partitions of broker " + broker
+                + " have no leader to be copied from, such as " + partitions.getFirst())
+                .hint("to keep their records", "start a broker that was in sync, and repeat this")
+                .hint("with what others have", "bin/kafka-leader-election.sh --election-type unclean")
+                .hint("to give them up", "moldau topic delete " + partitions.getFirst().topic());
     }
 }

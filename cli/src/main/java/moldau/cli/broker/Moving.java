@@ -28,6 +28,7 @@ final class Moving {
 
     private final Terminal terminal;
     private final ClusterClients cluster;
+    private final Set<TopicPartition> leaderless = new TreeSet<>();
 
     Moving(Terminal terminal, ClusterClients cluster) {
         this.terminal = terminal;
@@ -37,12 +38,20 @@ final class Moving {
     Plan plan() {
         MetadataResponse now = cluster.admin().links().metadata(null, false);
         var replicas = new TreeMap<TopicPartition, List<Integer>>();
+        leaderless.clear();
         for (MetadataResponse.Topic topic : now.topics()) {
             for (MetadataResponse.Partition each : topic.partitions()) {
-                replicas.put(new TopicPartition(topic.name(), each.partitionIndex()), each.replicaNodes());
+                var partition = new TopicPartition(topic.name(), each.partitionIndex());
+                replicas.put(partition, each.replicaNodes());
+                if (each.leaderId() < 0) leaderless.add(partition);
             }
         }
         return new Plan(replicas, now.brokers().stream().map(MetadataResponse.Broker::nodeId).toList());
+    }
+
+    /// Partitions that had no leader when the plan was made: there is nobody to copy them from.
+    Set<TopicPartition> leaderless() {
+        return leaderless;
     }
 
     void show(Plan plan) {

@@ -92,7 +92,8 @@ final class Plan {
         return true;
     }
 
-    /// Takes everything off a broker that others can hold; what they cannot, it keeps without leading.
+    /// Takes everything off a broker that others can hold; what they cannot, it keeps without leading. The broker
+    /// need not be one of those that are there.
     Plan drain(int broker) {
         for (List<Integer> each : after.values()) {
             int at = each.indexOf(broker);
@@ -103,6 +104,17 @@ final class Plan {
             else each.addLast(broker);
         }
         return this;
+    }
+
+    /// Leaves these partitions as they are, whatever was planned for them.
+    Plan without(Collection<TopicPartition> partitions) {
+        for (TopicPartition each : partitions) after.put(each, new ArrayList<>(before.get(each)));
+        return this;
+    }
+
+    /// The partitions of which a broker will hold a replica.
+    List<TopicPartition> heldBy(int broker) {
+        return after.keySet().stream().filter(each -> after.get(each).contains(broker)).toList();
     }
 
     /// The partitions whose brokers change, with the new ones.

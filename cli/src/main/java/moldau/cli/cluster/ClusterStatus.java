@@ -3,10 +3,15 @@ package moldau.cli.cluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import moldau.cli.local.LocalCluster;
 import moldau.cli.local.LocalNode;
 import moldau.cli.options.Arguments;
@@ -19,30 +24,73 @@ import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// `moldau cluster status [--watch]`: which nodes run, who leads what, and what lags behind.
+/// `moldau cluster status [--watch]`: which nodes run, who leads what, and what lags behind. Of any cluster; of one
+/// that `cluster up` made it knows the processes too, and shows them when none answers.
 final class ClusterStatus {
     private static final String CLEAR = "\u001b[H\u001b[2J";
-    private static final int TIMEOUT_MS = 3_000;
+    private static final String TIMEOUT_MS = "3000";
+    /// In JSON; a table has a dash for it.
+    private static final int UNKNOWN = -1;
 
-    private ClusterStatus() {}
+    /// What the cluster says of itself.
+    ///
+    /// @param registered brokers, those that are away too
+    private record Heard(MetadataResponse metadata, DescribeClusterResponse registered, int controller) {
+        boolean isIn(int node) {
+            return metadata.brokers().stream().anyMatch(each -> each.nodeId() == node);
+        }
+
+        String state(int node, String whenOut) {
+            return !isIn(node) ? whenOut : controller == node ? "controller" : "in";
+        }
+
+        Stream<MetadataResponse.Partition> partitions() {
+            return metadata.topics().stream().flatMap(each -> each.partitions().stream());
+        }
+    }
+
+    /// @param address null if it is not known
+    private record Row(int node, String address, long pid, String state, boolean runs) {}
+
+    private final boolean isJson;
+
+    private ClusterStatus(boolean isJson) {
+        this.isJson = isJson;
+    }
 
     static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, ClusterCommand.grammar("moldau cluster status [--watch] [-o json]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau cluster status [--watch] [-o json]")
+                .value("--dir", "folder", "of a cluster that `cluster up` made; " + LocalCluster.FOLDER
+                        + " if it is here")
                 .flag("-w,--watch", "again every second")
-                .choice("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "a line of JSON for each node"), words);
         if (given == null) return Exit.OK;
-        LocalCluster cluster = ClusterCommand.cluster(given);
-        if (cluster.nodes().isEmpty()) cluster.node(1);
-        boolean isJson = given.get("--output", "").equals("json");
+        var status = new ClusterStatus(given.has("--output"));
+        boolean isElsewhere = false;
+        for (String each : List.of("--brokers", "--command-config", "-X")) {
+            given.exclude("--dir", each);
+            isElsewhere |= given.has(each);
+        }
+        LocalCluster local = ClusterCommand.cluster(given);
+        if (given.has("--dir") || !isElsewhere && !local.nodes().isEmpty()) {
+            if (local.nodes().isEmpty()) local.node(1);
+            return show(terminal, given, () -> status.ofLocal(local));
+        }
+        return Session.run(terminal, given, null, cluster ->
+                show(terminal, given, () -> status.ofAny(cluster, given.has("--watch"))));
+    }
+
+    private static int show(Terminal terminal, Arguments given, Supplier<String> look) {
         if (!given.has("--watch")) {
-            terminal.out().print(text(cluster, isJson));
+            terminal.out().print(look.get());
             return Exit.OK;
         }
         try (Stopping stopping = Stopping.onSignal()) {
             while (!stopping.isAsked()) {
-                String text = text(cluster, isJson);
+                String text = look.get();
                 if (terminal.outIsPerson()) terminal.out().print(CLEAR);
                 terminal.out().print(text);
                 terminal.out().flush();
@@ -54,79 +102,95 @@ final class ClusterStatus {
         return Exit.OK;
     }
 
-    /// What one broker has to do.
-    private static final class Share {
-        int leads;
-        int replicas;
-        int behind;
+    private static Heard ask(ClusterClients cluster) {
+        return new Heard(cluster.admin().links().metadata(null, false), registered(cluster),
+                cluster.activeController());
     }
 
-    private static String text(LocalCluster cluster, boolean isJson) {
+    /// Apache Kafka before 4.0 tells nothing of brokers that are away; their replicas do.
+    private static DescribeClusterResponse registered(ClusterClients cluster) {
+        try {
+            return cluster.admin().describeCluster(true);
+        } catch (Refused e) {
+            return DescribeClusterResponse.DEFAULT;
+        }
+    }
+
+    private String ofLocal(LocalCluster local) {
+        Heard heard;
+        try (var cluster = new ClusterClients(local.addresses(),
+                Map.of("default.api.timeout.ms", TIMEOUT_MS, "request.timeout.ms", TIMEOUT_MS))) {
+            heard = ask(cluster);
+        } catch (Unreachable | Refused e) {
+            heard = null;
+        }
+        // Others may have joined those of the folder.
+        SortedMap<Integer, Row> rows = heard == null ? new TreeMap<>() : rows(heard);
+        for (LocalNode each : local.nodes()) {
+            ProcessHandle process = each.process();
+            String state = process == null ? "stopped" : heard == null ? "running" : heard.state(each.id(), "joining");
+            rows.put(each.id(),
+                    new Row(each.id(), each.address(), process == null ? UNKNOWN : process.pid(), state,
+                            process != null));
+        }
+        return text(rows.values(), heard);
+    }
+
+    /// @param goesOn whether a cluster that does not answer is something to show, and no failure
+    private String ofAny(ClusterClients cluster, boolean goesOn) {
+        try {
+            Heard heard = ask(cluster);
+            return text(rows(heard).values(), heard);
+        } catch (Unreachable e) {
+            if (!goesOn) throw e;
+            return isJson ? "" : "none answers: " + e.getMessage() + "\n";
+        }
+    }
+
+    private static SortedMap<Integer, Row> rows(Heard heard) {
+        var addresses = new TreeMap<Integer, String>();
+        heard.partitions().forEach(each -> each.replicaNodes().forEach(id -> addresses.put(id, null)));
+        for (var each : heard.registered().brokers()) addresses.put(each.brokerId(), each.host() + ":" + each.port());
+        for (var each : heard.metadata().brokers()) addresses.put(each.nodeId(), each.host() + ":" + each.port());
+        var rows = new TreeMap<Integer, Row>();
+        addresses.forEach((id, at) -> rows.put(id, new Row(id, at, UNKNOWN, heard.state(id, "away"), heard.isIn(id))));
+        return rows;
+    }
+
+    /// @param heard null if nobody answers
+    private String text(Collection<Row> rows, Heard heard) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        Heard answer = ask(cluster);
-        MetadataResponse heard = answer == null ? null : answer.metadata();
-        Map<Integer, Share> shares = new HashMap<>();
-        int partitions = 0;
-        int leaderless = 0;
-        int lagging = 0;
-        if (heard != null) {
-            for (MetadataResponse.Topic topic : heard.topics()) {
-                for (MetadataResponse.Partition each : topic.partitions()) {
-                    partitions++;
-                    if (each.leaderId() < 0) leaderless++;
-                    else shares.computeIfAbsent(each.leaderId(), _ -> new Share()).leads++;
-                    if (each.isrNodes().size() < each.replicaNodes().size()) lagging++;
-                    for (int id : each.replicaNodes()) {
-                        Share share = shares.computeIfAbsent(id, _ -> new Share());
-                        share.replicas++;
-                        if (!each.isrNodes().contains(id)) share.behind++;
-                    }
-                }
-            }
-        }
         var table = new Table("NODE", "ADDRESS", "PROCESS", "STATE", "LEADS", "REPLICAS", "BEHIND");
-        int running = 0;
-        for (LocalNode each : cluster.nodes()) {
-            ProcessHandle process = each.process();
-            if (process != null) running++;
-            Share share = shares.getOrDefault(each.id(), new Share());
-            String state = state(each, process, answer);
+        for (Row row : rows) {
+            int id = row.node();
+            long leads = count(heard, each -> each.leaderId() == id);
+            long replicas = count(heard, each -> each.replicaNodes().contains(id));
+            long behind = count(heard, each -> each.replicaNodes().contains(id) && !each.isrNodes().contains(id));
             if (isJson) {
-                out.println(new Json().begin().put("node", each.id()).put("address", each.address())
-                        .put("pid", process == null ? -1 : process.pid()).put("state", state)
-                        .put("leads", share.leads).put("replicas", share.replicas)
-                        .put("behind", share.behind).end());
+                out.println(new Json().begin().put("node", id).put("address", row.address()).put("pid", row.pid())
+                        .put("state", row.state()).put("leads", leads).put("replicas", replicas)
+                        .put("behind", behind).end());
             }
-            table.row(each.id(), each.address(), process == null ? "-" : process.pid(), state,
-                    share.leads, share.replicas, share.behind);
+            table.row(id, row.address() == null ? "-" : row.address(), shown(row.pid()), row.state(), shown(leads),
+                    shown(replicas), shown(behind));
         }
         if (isJson) return bytes.toString(StandardCharsets.UTF_8);
-        out.println(running + " of " + cluster.nodes().size() + " nodes run; "
-                + (heard == null ? "none answers" : partitions + " partitions, " + leaderless + " without a leader, "
-                        + lagging + " with a replica behind"));
+        out.println(rows.stream().filter(Row::runs).count() + " of " + rows.size() + " nodes run; "
+                + (heard == null ? "none answers" : count(heard, _ -> true) + " partitions, "
+                        + count(heard, each -> each.leaderId() < 0) + " without a leader, "
+                        + count(heard, each -> each.isrNodes().size() < each.replicaNodes().size())
+                        + " with a replica behind"));
         out.println();
         table.print(out);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /// What the cluster says of itself.
-    private record Heard(MetadataResponse metadata, int controller) {}
-
-    private static String state(LocalNode node, ProcessHandle process, Heard heard) {
-        if (process == null) return "stopped";
-        if (heard == null) return "running";
-        boolean isIn = heard.metadata().brokers().stream().anyMatch(each -> each.nodeId() == node.id());
-        return !isIn ? "joining" : heard.controller() == node.id() ? "controller" : "in";
+    private static long count(Heard heard, Predicate<MetadataResponse.Partition> which) {
+        return heard == null ? UNKNOWN : heard.partitions().filter(which).count();
     }
 
-    /// @return null if nobody answers
-    private static Heard ask(LocalCluster local) {
-        try (var cluster = new ClusterClients(local.addresses(), Map.of(
-                "default.api.timeout.ms", "" + TIMEOUT_MS, "request.timeout.ms", "" + TIMEOUT_MS))) {
-            return new Heard(cluster.admin().links().metadata(null, false), cluster.activeController());
-        } catch (Unreachable | Refused e) {
-            return null;
-        }
+    private static String shown(long number) {
+        return number == UNKNOWN ? "-" : Long.toString(number);
     }
 }

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import moldau.base.fault.DiskFault;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.cli.terminal.Exit;
@@ -31,9 +32,19 @@ import moldau.wire.record.UserScramCredentialRecord;
 /// @param host where it listens, and what others are told
 /// @param port of clients; controllers are at the next one
 /// @param controllers `host:port` of those to ask for the quorum
-/// @param copies replicas of new topics and of the internal ones
+/// @param brokers how many the cluster has with it
+/// @param grows whether the cluster gives topics more replicas as it gets more brokers, or keeps the number of today
 public record NewNode(
-        Path folder, int id, boolean votes, String host, int port, List<String> controllers, int copies) {
+        Path folder, int id, boolean votes, String host, int port, List<String> controllers, int brokers,
+        boolean grows) {
+    /// Of a topic, where there are brokers enough: one may fail, and two still have every record.
+    public static final int REPLICAS = 3;
+    public static final int IN_SYNC = 2;
+    /// Beside the settings: of which cluster the node is, should its data be lost.
+    public static final String CLUSTER_ID = "cluster-id";
+    /// Beside the settings until the node has become a voter, which it asks for once: who leaves stays out.
+    public static final String JOINS_QUORUM = "joins-quorum";
+
     private static final int PORT_MAX = 65_000;
 
     static String randomId() {
@@ -74,8 +85,9 @@ public record NewNode(
     }
 
     private SortedMap<String, String> settings(Map<String, String> more) {
-        String replicas = Integer.toString(copies);
-        String inSync = Integer.toString(Math.min(2, copies));
+        String replicas = Integer.toString(grows ? REPLICAS : Math.min(REPLICAS, brokers));
+        // A partition never needs more in sync than it has replicas.
+        String inSync = Integer.toString(grows ? IN_SYNC : Math.min(IN_SYNC, brokers));
         String clients = "PLAINTEXT://" + shown() + ":" + port;
         var settings = new TreeMap<String, String>();
         settings.put("node.id", Integer.toString(id));
@@ -93,7 +105,9 @@ public record NewNode(
         settings.put("auto.create.topics.enable", "false");
         settings.put("group.initial.rebalance.delay.ms", "0");
         settings.put("default.replication.factor", replicas);
-        settings.put("min.insync.replicas", inSync);
+        // But while it gets its second, it would take no records; so this is raised once they all have it.
+        settings.put("min.insync.replicas", Integer.toString(Math.min(IN_SYNC, brokers)));
+        if (grows) settings.put(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER.key(), "true");
         settings.put("offsets.topic.replication.factor", replicas);
         settings.put("transaction.state.log.replication.factor", replicas);
         settings.put("transaction.state.log.min.isr", inSync);
@@ -121,9 +135,18 @@ public record NewNode(
     ///
     /// @param more settings that beat those of every new node
     public void join(String clusterId, Map<String, String> more) {
-        var all = new TreeMap<>(more);
-        if (votes) all.put("controller.quorum.auto.join.enable", "true");
-        format(write(all), clusterId, Format.Quorum.None.ELSEWHERE, List.of());
+        NodeStorage storage = write(more);
+        if (votes) note(folder.resolve(JOINS_QUORUM), "");
+        format(storage, clusterId, Format.Quorum.None.ELSEWHERE, List.of());
+    }
+
+    /// Writes one of the small files beside a node's settings.
+    public static void note(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", file + ": " + e.getMessage());
+        }
     }
 
     private NodeStorage write(Map<String, String> more) {
@@ -142,6 +165,7 @@ public record NewNode(
             NodeStorage storage, String clusterId, Format.Quorum quorum, List<UserScramCredentialRecord> users) {
         var bootstrap = new ArrayList<>(Bootstrap.atFormat(Features.METADATA_LATEST));
         bootstrap.addAll(users);
+        note(folder.resolve(CLUSTER_ID), clusterId + "\n");
         try {
             storage.format(clusterId, quorum, bootstrap, false);
         } catch (DirectoryRefused | DiskFault e) {

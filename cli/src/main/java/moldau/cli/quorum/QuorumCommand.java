@@ -1,7 +1,9 @@
 package moldau.cli.quorum;
 
 import java.util.List;
-import moldau.cli.kafka.NewVoter;
+import java.util.Optional;
+import moldau.broker.config.QuorumSettings;
+import moldau.cli.local.NewVoter;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -10,11 +12,19 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
 import moldau.client.Quorum;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
 import moldau.wire.message.DescribeQuorumResponse;
 
 /// `moldau quorum status|join|leave`.
 public final class QuorumCommand {
+    private static final String AUTO_JOIN = QuorumSettings.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE.key();
+    /// A controller looks at its place among the voters every `controller.quorum.request.timeout.ms`, two seconds.
+    private static final long COMEBACK_MS_MAX = 3_000;
+
     private QuorumCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
@@ -37,7 +47,7 @@ public final class QuorumCommand {
             int voters = partition.currentVoters().size();
             terminal.out().println(voters + (voters == 1 ? " voter" : " voters") + ", leader " + partition.leaderId()
                     + " in epoch " + partition.leaderEpoch() + ", committed up to " + partition.highWatermark()
-                    + "; " + (voters - 1) / 2 + " may fail");
+                    + "; " + VoterRoll.of(quorum).outlook());
             terminal.out().println();
             var table = new Table("NODE", "ROLE", "END", "LAG", "CAUGHT UP", "DIRECTORY");
             for (var each : partition.currentVoters()) {
@@ -52,7 +62,9 @@ public final class QuorumCommand {
     private static void row(Table table, Quorum.Status quorum, DescribeQuorumResponse.ReplicaState each, String role) {
         long end = quorum.leader() == null ? quorum.partition().highWatermark() : quorum.leader().logEndOffset();
         long agoMs = Math.max(0, System.currentTimeMillis() - each.lastCaughtUpTimestamp());
-        table.row(each.replicaId(), role, each.logEndOffset(), end - each.logEndOffset(),
+        boolean isKnown = each.logEndOffset() >= 0;
+        table.row(each.replicaId(), role, isKnown ? each.logEndOffset() : "-",
+                isKnown ? end - each.logEndOffset() : "-",
                 each.lastCaughtUpTimestamp() < 0 ? "-" : agoMs + " ms ago",
                 each.replicaDirectoryId().isZero() ? "-" : each.replicaDirectoryId());
     }
@@ -65,15 +77,18 @@ public final class QuorumCommand {
         if (!given.has("--config")) throw given.grammar().misused("needs -c");
         var voter = NewVoter.of(SettingsFile.read(given.get("--config", "")));
         return Session.run(terminal, given, null, cluster -> {
-            Quorum.Status now = cluster.admin().quorum().describe();
-            String plan = "controller " + voter.node() + " becomes a voter, the "
-                    + (now.partition().currentVoters().size() + 1) + "th";
+            var admission = new VoterAdmission(cluster.admin().quorum(), voter);
+            if (admission.isDone()) {
+                terminal.out().println("controller " + voter.node() + " votes already");
+                return Exit.OK;
+            }
+            String plan = admission.plan();
             if (given.has("--dry-run")) {
                 terminal.out().println(plan);
                 return Exit.OK;
             }
             if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-            cluster.admin().quorum().add(voter.node(), voter.directory(), voter.listeners());
+            admission.carryOut();
             terminal.out().println("controller " + voter.node() + " votes");
             return Exit.OK;
         });
@@ -89,22 +104,67 @@ public final class QuorumCommand {
     }
 
     private static int leave(Terminal terminal, Arguments given, ClusterClients cluster, int node) {
-        var voters = cluster.admin().quorum().describe().partition().currentVoters();
+        Quorum.Status now = cluster.admin().quorum().describe();
+        var voters = now.partition().currentVoters();
         DescribeQuorumResponse.ReplicaState leaving = null;
         for (var each : voters) if (each.replicaId() == node) leaving = each;
         if (leaving == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "node " + node + " is no voter")
                     .hint("those that are", "moldau quorum status");
         }
-        String plan = "controller " + node + " votes no more; of the " + (voters.size() - 1) + " that are left, "
-                + (voters.size() - 2) / 2 + " may fail";
+        VoterRoll roll = VoterRoll.of(now);
+        VoterRoll then = roll.without(node);
+        if (then.spare() < 0) {
+            throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "without controller " + node + " nothing could be"
+                    + " decided any more: " + (then.voters() == 0 ? "it is the only voter" : then.silence()))
+                    .hint("who votes", "moldau quorum status");
+        }
+        boolean isAlive = !roll.silent().contains(node);
+        Optional<Boolean> autoJoin = isAlive ? autoJoin(cluster, node) : Optional.empty();
+        if (autoJoin.orElse(false)) throw joinsByItself(node, "would join again at once");
+        String plan = "controller " + node + " votes no more; of the " + then.voters() + " that are left, "
+                + then.outlook();
         if (given.has("--dry-run")) {
             terminal.out().println(plan);
             return Exit.OK;
         }
         if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
         cluster.admin().quorum().remove(node, leaving.replicaDirectoryId());
+        boolean mayComeBack = isAlive && autoJoin.isEmpty();
+        if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "has joined again at once");
         terminal.out().println("controller " + node + " has left the quorum");
         return Exit.OK;
+    }
+
+    /// Whether a node asks to be a voter whenever it is none; empty if it cannot be asked, as one that is no broker.
+    private static Optional<Boolean> autoJoin(ClusterClients cluster, int node) {
+        try {
+            return cluster.admin().configs(Admin.BROKER, Integer.toString(node), List.of(AUTO_JOIN)).stream()
+                    .findFirst().map(each -> Boolean.parseBoolean(each.value()));
+        } catch (Refused | Unreachable e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean comesBack(ClusterClients cluster, int node) {
+        Links links = cluster.admin().links();
+        long deadlineMs = links.nowMs() + COMEBACK_MS_MAX;
+        while (links.nowMs() < deadlineMs && links.pause()) {
+            try {
+                var voters = cluster.admin().quorum().describe().partition().currentVoters();
+                if (voters.stream().anyMatch(each -> each.replicaId() == node)) return true;
+            } catch (Refused electing) {
+                // Where the leader has left, the others are choosing the next.
+                continue;
+            }
+        }
+        return false;
+    }
+
+    private static Failure joinsByItself(int node, String what) {
+        return Failure.of(Exit.FAILED, "M-2034 JOINS_BY_ITSELF", "controller " + node + " " + what + ", for it has "
+                + AUTO_JOIN + "=true")
+                .hint("first", "stop it, and take that line out of its settings")
+                .hint("then", "moldau quorum leave " + node);
     }
 }

@@ -38,6 +38,8 @@ import moldau.base.tls.Authority.Wish;
 /// ```
 final class Invitations implements AutoCloseable {
     static final String GREETING = "moldau join 1";
+    /// What a certificate can be for.
+    static final String HOST = "[A-Za-z0-9.-]{1,253}";
     /// Who is slow must not keep others out.
     private static final Duration CALL_MAX = Duration.ofSeconds(10);
     private static final int CALLS_MAX = 16;
@@ -178,7 +180,7 @@ final class Invitations implements AutoCloseable {
         String address = in.readUTF();
         var key = new byte[in.readUnsignedShort()];
         in.readFully(key);
-        if (!address.matches("[A-Za-z0-9.-]{1,253}")) throw new Refusal("the address it gives is no name of a machine");
+        if (!address.matches(HOST)) throw new Refusal("the address it gives is no name of a machine");
         PublicKey theirs;
         try {
             theirs = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key));

@@ -8,7 +8,13 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
+import moldau.cli.local.SecretFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.Terminal;
 
 /// What one node is told to come into a secure cluster: a secret that is good once and for a short time, and by what to
 /// know the cluster, so that nobody else is told the secret.
@@ -49,6 +55,25 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
         var authority = new byte[PART];
         in.get(secret).get(authority);
         return Optional.of(new JoinToken(ends, secret, authority));
+    }
+
+    /// From a file, a person or the input, and not a word of the command: everybody on a machine can read those.
+    static JoinToken asked(Terminal terminal, Arguments given) {
+        String text;
+        if (given.has("--token-file")) {
+            text = SecretFile.firstLine(given.get("--token-file", ""), "a token");
+        } else if (terminal.inIsPerson() && System.console() != null) {
+            char[] typed = System.console().readPassword("token: ");
+            text = typed == null ? "" : new String(typed);
+        } else {
+            if (terminal.inIsPerson()) terminal.err().print("token: ");
+            terminal.err().flush();
+            text = Objects.requireNonNullElse(Lines.read(terminal.in()), "");
+        }
+        return read(text).orElseThrow(() -> Failure.usage(text.isBlank()
+                ? "expected a token as the first line of the input, or --token-file"
+                : "this is no token of an invitation")
+                .hint("invite at the first node", "moldau server invite"));
     }
 
     /// To be pasted: whoever has it becomes a node.

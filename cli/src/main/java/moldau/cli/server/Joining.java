@@ -55,7 +55,7 @@ final class Joining {
     private void found() {
         String host = given.get("--listen", "");
         int port = port(host);
-        var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)), 1);
+        var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)), 1, true);
         node.found(Map.of(), List.of());
     }
 
@@ -72,7 +72,8 @@ final class Joining {
         int port = port(host);
         var controllers = new ArrayList<>(place.controllers());
         if (place.votes()) controllers.add(Place.shown(host) + ":" + (port + 1));
-        var node = new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.copies());
+        var node = new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.brokers(),
+                place.grows());
         node.join(place.clusterId(), Map.of());
     }
 

@@ -3,6 +3,7 @@ package moldau.cli.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import moldau.cli.broker.ReplicationDefaults;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -16,10 +17,10 @@ import moldau.wire.message.DescribeQuorumResponse;
 /// @param id that no other node has
 /// @param votes whether it is to be a controller, too
 /// @param controllers `host:port` of those there are
-/// @param copies of new topics, once it is there
-record Place(String clusterId, int id, boolean votes, List<String> controllers, int copies) {
+/// @param brokers how many there are with it
+/// @param grows whether the cluster fits the replicas of new topics to its brokers
+record Place(String clusterId, int id, boolean votes, List<String> controllers, int brokers, boolean grows) {
     private static final int VOTERS = 3;
-    private static final int COPIES = 3;
 
     /// @throws Failure if the cluster does not say where its controllers are
     static Place in(ClusterClients cluster) {
@@ -34,10 +35,10 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         var voters = quorum.partition().currentVoters();
         boolean votes = voters.size() < VOTERS && voters.stream().noneMatch(each -> each.replicaDirectoryId().isZero());
         return new Place(known.clusterId(), freeId(known, quorum), votes, controllers,
-                Math.min(COPIES, known.brokers().size() + 1));
+                known.brokers().size() + 1, ReplicationDefaults.of(cluster).grows());
     }
 
-    private static List<String> controllers(Quorum.Status quorum) {
+    static List<String> controllers(Quorum.Status quorum) {
         var found = new ArrayList<String>();
         for (DescribeQuorumResponse.Node each : quorum.nodes()) {
             for (var at : each.listeners()) found.add(shown(at.host()) + ":" + at.port());

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
@@ -22,7 +21,6 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.Terminal;
 
 /// A node that lets in only who has a password, and speaks to nobody in plain text: `--secure`. All that it
@@ -83,7 +81,7 @@ final class Securing {
         SecretFile.folder(folder);
         String authority = certificates(host);
         NewUser.write(folder.resolve("client.properties"), connection(host, port, authority), USER, password);
-        var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)), 1);
+        var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)), 1, true);
         node.found(settings(host, port, true), List.of(NewUser.credential(USER, password)));
         return file.toString();
     }
@@ -107,7 +105,8 @@ final class Securing {
     /// Trades a token for a certificate, and asks the cluster with it which place is free.
     private void join() {
         KeyPair keys = Authority.newKeys();
-        Invited.Accepted accepted = new Invited(given.get("--join", "")).come(token(), given.get("--listen", ""), keys);
+        Invited.Accepted accepted = new Invited(given.get("--join", "")).come(JoinToken.asked(terminal, given),
+                given.get("--listen", ""), keys);
         Welcome welcome = accepted.welcome();
         SecretFile.folder(folder);
         SecretFile.write(folder.resolve("ca.pem"), welcome.authority());
@@ -131,27 +130,8 @@ final class Securing {
             NewUser.write(folder.resolve("client.properties"), connection(host, port, welcome.authority()),
                     welcome.user());
         }
-        new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.copies())
+        new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.brokers(), place.grows())
                 .join(place.clusterId(), settings);
-    }
-
-    /// Not a word of the command: everybody on a machine can read those.
-    private JoinToken token() {
-        String text;
-        if (given.has("--token-file")) {
-            text = SecretFile.firstLine(given.get("--token-file", ""), "a token");
-        } else if (terminal.inIsPerson() && System.console() != null) {
-            char[] typed = System.console().readPassword("token: ");
-            text = typed == null ? "" : new String(typed);
-        } else {
-            if (terminal.inIsPerson()) terminal.err().print("token: ");
-            terminal.err().flush();
-            text = Objects.requireNonNullElse(Lines.read(terminal.in()), "");
-        }
-        return JoinToken.read(text).orElseThrow(() -> Failure.usage(text.isBlank()
-                ? "expected a token as the first line of the input, or --token-file"
-                : "this is no token of an invitation")
-                .hint("invite at the first node", "moldau server invite"));
     }
 
     /// What stands in the certificate of a node. A clock that is a little behind must not refuse it.
@@ -181,7 +161,7 @@ final class Securing {
         settings.put("listener.security.protocol.map", "SASL_SSL:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL");
         settings.put("inter.broker.listener.name", "BROKERS");
         settings.put("listener.name.brokers.ssl.client.auth", "required");
-        settings.put("listener.name.controller.ssl.client.auth", "required");
+        if (votes) settings.put("listener.name.controller.ssl.client.auth", "required");
         settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-512,SCRAM-SHA-256");
         settings.put("ssl.keystore.type", "PEM");
         settings.put("ssl.keystore.location", folder.resolve("node.pem").toAbsolutePath().toString());

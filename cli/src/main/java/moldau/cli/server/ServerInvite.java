@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
 import moldau.base.tls.Authority;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NodeFile;
-import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SecretFile;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -26,7 +24,6 @@ import moldau.cli.terminal.Terminal;
 /// and for some minutes. It waits until they came.
 public final class ServerInvite {
     private static final String USAGE = "moldau server invite [-n nodes] [--minutes 15] [--out file]";
-    private static final Path FOLDER = Path.of(NodeFolders.SECURE);
     private static final int MINUTES = 15;
     private static final int MINUTES_MAX = 1_440;
     private static final int NODES_MAX = 100;
@@ -35,34 +32,27 @@ public final class ServerInvite {
             "allow.everyone.if.no.acl.found", "sasl.enabled.mechanisms", "delegation.token.secret.key",
             "ssl.principal.mapping.rules", "moldau.durability");
 
+    private final SecureFolder folder = new SecureFolder();
     private final Map<String, String> node;
     private final Authority authority;
     /// By which certificates of nodes are known.
     private final String subject;
 
     private ServerInvite() {
-        if (!Files.exists(FOLDER.resolve("server.properties"))) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "there is no secure node in this folder")
-                    .hint("make one", "moldau --secure --listen HOST");
-        }
-        if (!Files.exists(FOLDER.resolve("ca.key"))) {
+        if (!folder.hasAuthority()) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE",
-                    FOLDER + "/ca.key is not here: the first node has it")
+                    folder.file("ca.key") + " is not here: the first node has it")
                     .hint("invite there", "or copy the file to this node");
         }
-        this.node = SettingsFile.read(FOLDER.resolve("server.properties").toString());
+        this.node = folder.settings();
         NodeFile running = NodeFile.read(node.getOrDefault("log.dirs", ""));
         if (running == null || running.process() == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                     "the node of this folder does not run: nobody could join")
                     .hint("start it", "moldau --secure");
         }
-        try {
-            this.authority = Authority.read(text("ca.pem"), text("ca.key"));
-            this.subject = Authority.certificate(text("node.pem")).getSubjectX500Principal().getName();
-        } catch (GeneralSecurityException e) {
-            throw Failure.of(Exit.FAILED, "M-2015 DAMAGED_FILE", FOLDER + ": " + e.getMessage());
-        }
+        this.authority = folder.authority();
+        this.subject = folder.certificate("node.pem").getSubjectX500Principal().getName();
     }
 
     public static int run(Terminal terminal, List<String> words) {
@@ -126,8 +116,8 @@ public final class ServerInvite {
     }
 
     /// Whoever administers one node does so at the others.
-    private static String user() {
-        Path file = FOLDER.resolve("client.properties");
+    private String user() {
+        Path file = folder.file("client.properties");
         if (!Files.isReadable(file)) return "";
         return SettingsFile.read(file.toString()).getOrDefault("sasl.jaas.config", "");
     }
@@ -137,13 +127,5 @@ public final class ServerInvite {
             if (each.strip().startsWith(listener + "://")) return each.strip().substring(listener.length() + 3);
         }
         throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", "the node has no listener " + listener);
-    }
-
-    private static String text(String name) {
-        try {
-            return Files.readString(FOLDER.resolve(name));
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", FOLDER + "/" + name + ": " + e.getMessage());
-        }
     }
 }

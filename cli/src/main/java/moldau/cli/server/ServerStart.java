@@ -1,8 +1,10 @@
 package moldau.cli.server;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
 import moldau.broker.Node;
@@ -55,8 +57,14 @@ public final class ServerStart {
         String file = NodeOptions.file(given);
         if (isMade) file = securing != null ? securing.properties() : new Joining(given).properties();
         NodeSettings settings = NodeOptions.read(given, file, environment);
+        if (file != null && EmptiedDisk.isSo(Path.of(file), settings, isMade)) {
+            new EmptiedDisk(given, Path.of(file), settings).rejoin(terminal);
+            settings = NodeOptions.read(given, file, environment);
+        }
+        if (isMade) warnOfOtherAddress(terminal, given, settings, file);
         log(environment, !isTold, settings);
         Server server = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""));
+        QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment);
         RuntimeException why = server.node().broken().join();
         throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node cannot go on: " + why.getMessage());
@@ -71,6 +79,16 @@ public final class ServerStart {
             if (given.has(each)) throw given.grammar().misused(each + " makes the node's settings: it takes no file");
         }
         NodeOptions.refusePort(given);
+    }
+
+    /// A node that was made before listens where its file says, which people may have changed.
+    private static void warnOfOtherAddress(Terminal terminal, Arguments given, NodeSettings settings, String file) {
+        Endpoint at = settings.listeners().getFirst().at();
+        boolean isSame = given.get("--listen", at.host()).equals(at.host())
+                && given.number("--port", at.port()) == at.port();
+        if (isSame) return;
+        terminal.err().println("warning --listen and --port count only when a node is made: this one listens at " + at
+                + ", as " + file + " says");
     }
 
     private static void log(Map<String, String> environment, boolean isQuiet, NodeSettings settings) {

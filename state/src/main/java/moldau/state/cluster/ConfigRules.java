@@ -12,6 +12,11 @@ public interface ConfigRules {
     /// `default.replication.factor`.
     short replicationDefault();
 
+    /// `moldau.replication.fits.cluster`.
+    default boolean fitsReplicationToCluster() {
+        return false;
+    }
+
     /// `delete.topic.enable`.
     boolean isTopicDeletionEnabled();
 

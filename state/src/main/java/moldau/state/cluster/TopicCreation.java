@@ -1,12 +1,13 @@
 package moldau.state.cluster;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import moldau.state.Decision;
@@ -20,6 +21,8 @@ import moldau.wire.record.TopicRecord;
 
 /// CreateTopics: each topic is checked and answered for itself; those that pass become records.
 final class TopicCreation {
+    private static final Set<String> MADE_BY_BROKERS =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
     /// More partitions in one request would make one batch of the metadata log too large.
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
@@ -124,7 +127,15 @@ final class TopicCreation {
             return refused(Errors.INVALID_PARTITIONS,
                     "Number of partitions was set to an invalid non-positive value.");
         }
-        return Assignments.place(scene, count, replication);
+        return Assignments.place(scene, count, fitted(topic, replication));
+    }
+
+    /// A number of replicas that settings gave, no higher than that of the brokers if the cluster is one that grows.
+    /// Those that are away count: a restart must not leave a topic with fewer copies for good.
+    private int fitted(CreateTopicsRequest.Topic topic, int replication) {
+        boolean isOfSettings = topic.replicationFactor() == -1 || MADE_BY_BROKERS.contains(topic.name());
+        if (!isOfSettings || !scene.rules().fitsReplicationToCluster()) return replication;
+        return Math.clamp(scene.image().brokers().size(), 1, replication);
     }
 
     private Assignments.Assigned asked(CreateTopicsRequest.Topic topic) {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.security.Machine.Running;
 import moldau.trials.security.Machine.Said;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,37 @@ class SecureJoinTest {
             assertTrue(second.ok("topics").contains("clicks"));
             assertTrue(third.ok("topic", "describe", "clicks").contains("clicks"));
             tokensAreInNoOtherFile(tokens, first.file("tokens"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aFourthNodeIsABrokerAndEveryNodeCanGetANewCertificate() throws Exception {
+        try (var first = new Machine(home.resolve("a")); var second = new Machine(home.resolve("b"));
+                var third = new Machine(home.resolve("c")); var fourth = new Machine(home.resolve("d"))) {
+            first.start("", "--secure", "--port", "" + FreePort.next()).until("server stop");
+            Matcher address = ADDRESS.matcher(
+                    first.start("", "server", "invite", "-n", "4", "--out", "tokens").until("It asks for a token"));
+            assertTrue(address.find());
+            String at = address.group(1);
+            var tokens = Files.readAllLines(first.file("tokens")).iterator();
+            for (Machine each : List.of(second, third, fourth)) {
+                each.start(tokens.next(), "--secure", "--join", at).until("server stop");
+            }
+            assertTrue(Files.readAllLines(fourth.file("moldau-secure/server.properties"))
+                    .contains("process.roles=broker"));
+            assertTrue(fourth.ok("topic", "create", "clicks").contains("3 replicas"));
+
+            assertTrue(first.ok("server", "renew", "--host", "first.example").contains("first.example"));
+            assertTrue(second.run("", "server", "renew").text().contains("moldau server invite"));
+            String before = Files.readString(second.file("moldau-secure/node.pem"));
+            assertEquals(0, second.run(tokens.next(), "server", "renew", "--join", at).exit());
+            assertNotEquals(before, Files.readString(second.file("moldau-secure/node.pem")));
+            second.ok("server", "stop", "-c", "moldau-secure/server.properties");
+            Files.move(second.file("moldau-secure/data"), second.file("lost"));
+            second.start("", "--secure").until("server stop");
+            String whole = "4 of 4 nodes run; 1 partitions, 0 without a leader, 0 with a replica behind";
+            while (!second.ok("cluster", "status").contains(whole)) TimeUnit.MILLISECONDS.sleep(100);
         }
     }
 

@@ -1,4 +1,4 @@
-package moldau.cli.kafka;
+package moldau.cli.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,8 @@ public record NewVoter(int node, Uuid directory, List<AddRaftVoterRequest.Listen
             return new NewVoter(node, Uuid.parse(meta.getOrDefault("directory.id", "")), listeners(settings));
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", dir + " has no meta.properties: format it first")
-                    .hint("format it", "kafka-storage.sh format --no-initial-controllers -t CLUSTER -c server.properties");
+                    .hint("format it",
+                            "kafka-storage.sh format --no-initial-controllers -t CLUSTER -c server.properties");
         } catch (IllegalArgumentException e) {
             throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", e.getMessage());
         }

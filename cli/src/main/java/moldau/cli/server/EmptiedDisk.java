@@ -1,0 +1,143 @@
+package moldau.cli.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import moldau.base.settings.SavedText;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.QuorumSettings;
+import moldau.broker.metadata.Format;
+import moldau.cli.local.NewNode;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Quorum;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.server.NodeStorage;
+import moldau.state.cluster.Bootstrap;
+import moldau.state.cluster.Features;
+
+/// A node that one of our commands made, and that has its settings still but not its data. It goes back to its cluster
+/// under its id and copies what it held from the others. Left to itself the first node would found a second cluster at
+/// the address of the old one.
+final class EmptiedDisk {
+    private static final String CONTROLLERS = QuorumSettings.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS.key();
+    private static final String PATIENCE_MS = "10000";
+
+    private final Arguments given;
+    private final Path file;
+    private final NodeSettings node;
+    private final Map<String, String> settings;
+
+    /// What the cluster says.
+    private record Found(String clusterId, Quorum.Status quorum) {}
+
+    EmptiedDisk(Arguments given, Path file, NodeSettings node) {
+        this.given = given;
+        this.file = file;
+        this.node = node;
+        this.settings = node.settings().given();
+    }
+
+    /// Whether the node is such a one. Other directories than its file names are somebody's wish, and no accident.
+    ///
+    /// @param isMade whether the command is one that makes nodes
+    static boolean isSo(Path file, NodeSettings node, boolean isMade) {
+        if (!isMade && !Files.exists(file.resolveSibling(NewNode.CLUSTER_ID))) return false;
+        return Files.notExists(Path.of(node.metadataLogDir(), "meta.properties"))
+                && SettingsFile.ofNode(file.toString()).metadataLogDir().equals(node.metadataLogDir());
+    }
+
+    /// Formats its directories for its cluster, and brings its settings up to date.
+    ///
+    /// @throws Failure if the cluster is not found; nothing is changed then
+    void rejoin(Terminal terminal) {
+        Found found = find();
+        expectOwn(found.clusterId());
+        var controllers = new LinkedHashSet<>(List.of(settings.getOrDefault(CONTROLLERS, "").split("\\s*,\\s*")));
+        controllers.addAll(Place.controllers(found.quorum()));
+        var lines = new ArrayList<>(lines(file));
+        lines.replaceAll(each -> each.startsWith(CONTROLLERS + "=")
+                ? CONTROLLERS + "=" + String.join(",", controllers) : each);
+        NewNode.note(file, String.join("\n", lines) + "\n");
+        if (found.quorum().partition().currentVoters().stream().anyMatch(each -> each.replicaId() == node.nodeId())) {
+            NewNode.note(file.resolveSibling(NewNode.JOINS_QUORUM), "");
+        }
+        new NodeStorage(node).format(found.clusterId(), Format.Quorum.None.ELSEWHERE,
+                Bootstrap.atFormat(Features.METADATA_LATEST), true);
+        terminal.err().println("warning " + node.metadataLogDir() + " is empty: node " + node.nodeId()
+                + " goes back to its cluster, and copies what it held from the others");
+    }
+
+    private Found find() {
+        String why = "it knows of no other node";
+        for (ClusterClients each : ways()) {
+            try (each) {
+                each.prefer("default.api.timeout.ms", PATIENCE_MS);
+                each.prefer("request.timeout.ms", PATIENCE_MS);
+                return new Found(each.admin().describeCluster().clusterId(), each.admin().quorum().describe());
+            } catch (Refused | Unreachable e) {
+                why = e.getMessage();
+            }
+        }
+        throw Failure.of(Exit.FAILED, "M-2036 DATA_GONE", "the data of node " + node.nodeId() + " are gone from "
+                + node.metadataLogDir() + ", and its cluster is not found: " + why)
+                .hint("if they are elsewhere", "mount the disk, or set log.dirs in " + file)
+                .hint("if other nodes run", (given.has("-c") ? "start it again when most of them do"
+                        : "moldau server start" + (isSecure() ? " --secure" : "") + " --join HOST:PORT, the Kafka"
+                                + " address of one"))
+                .hint("to begin anew", "delete " + file.toAbsolutePath().getParent());
+    }
+
+    /// The other controllers that its settings name, then the node that the command names.
+    private List<ClusterClients> ways() {
+        var ways = new ArrayList<ClusterClients>();
+        var others = new ArrayList<>(List.of(settings.getOrDefault(CONTROLLERS, "").split("\\s*,\\s*")));
+        for (var each : node.controllerListeners()) others.remove(each.at().toString());
+        others.remove("");
+        if (!others.isEmpty()) ways.add(ClusterClients.ofControllers(String.join(",", others), asNode()));
+        if (!given.has("--join")) return ways;
+        Path user = file.resolveSibling("client.properties");
+        ways.add(new ClusterClients(Session.withPorts(given.get("--join", "")),
+                isSecure() && Files.isReadable(user) ? SettingsFile.read(user.toString()) : Map.of()));
+        return ways;
+    }
+
+    private boolean isSecure() {
+        return settings.getOrDefault("listener.security.protocol.map", "").contains("CONTROLLER:SSL");
+    }
+
+    private Map<String, String> asNode() {
+        if (!isSecure()) return Map.of();
+        var connection = new HashMap<>(settings);
+        connection.keySet().removeIf(key -> !key.startsWith("ssl.key") && !key.startsWith("ssl.truststore."));
+        connection.put("security.protocol", "SSL");
+        return connection;
+    }
+
+    private void expectOwn(String clusterId) {
+        Path noted = file.resolveSibling(NewNode.CLUSTER_ID);
+        if (!Files.exists(noted) || lines(noted).contains(clusterId)) return;
+        throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN", "node " + node.nodeId() + " was of cluster "
+                + String.join("", lines(noted)) + ", and who answers is of " + clusterId)
+                .hint("as a new node of that one", "delete " + file.toAbsolutePath().getParent() + " first");
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return SavedText.of(Files.readAllBytes(file)).lines().toList();
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package moldau.cli.server;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.tls.Authority;
+import moldau.cli.local.SecretFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+
+/// `moldau server renew`: gives the secure node of this folder a new key and a certificate for it, of the same
+/// authority, so that clients need nothing new. A node that runs takes it by itself.
+public final class ServerRenew {
+    private static final String USAGE =
+            "moldau server renew [--host name] [--join host:port] [--token-file file]";
+
+    private final SecureFolder folder = new SecureFolder();
+    private final X509Certificate old = folder.certificate("node.pem");
+    private final KeyPair keys = Authority.newKeys();
+
+    private ServerRenew() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, new Grammar(USAGE)
+                .value("--host", "name", "a further name or IPv4 address that it is good for; may be repeated")
+                .value("--join", "host:port", "on a node without ca.key: where `moldau server invite` says")
+                .value("--token-file", "file", "the token of that invitation, which is asked for else")
+                .flag("-h,--help", "this"), words);
+        if (given == null) return Exit.OK;
+        given.require("--token-file", "--join");
+        given.exclude("--host", "--join");
+        for (String each : given.all("--host")) {
+            if (!each.matches(Invitations.HOST)) throw given.grammar().misused("'" + each
+                    + "' is no name of a machine");
+        }
+        var renewal = new ServerRenew();
+        try {
+            renewal.install(terminal, given.has("--join") ? renewal.invited(terminal, given) : renewal.issued(given));
+        } catch (GeneralSecurityException e) {
+            throw renewal.folder.damaged(e);
+        }
+        return Exit.OK;
+    }
+
+    private String issued(Arguments given) throws GeneralSecurityException {
+        if (!folder.hasAuthority()) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", folder.file("ca.key")
+                    + " is not here: the first node has it, and issues certificates")
+                    .hint("there", "moldau server invite")
+                    .hint("then here", "moldau server renew --join HOST:PORT, with the address that it says");
+        }
+        var hosts = new ArrayList<>(hosts(old));
+        hosts.addAll(given.all("--host"));
+        return folder.authority().issue(Securing.wish(old.getSubjectX500Principal().getName(), hosts),
+                keys.getPublic());
+    }
+
+    private String invited(Terminal terminal, Arguments given) throws GeneralSecurityException {
+        JoinToken token = JoinToken.asked(terminal, given);
+        if (!MessageDigest.isEqual(token.authority(), JoinToken.print(folder.certificate("ca.pem")))) {
+            throw Failure.of(Exit.DENIED, "M-2027 NOT_INVITED", "the token is of another cluster than this node");
+        }
+        // The first name is the one that the node listens at.
+        return new Invited(given.get("--join", "")).come(token, hosts(old).getFirst(), keys).welcome().certificate();
+    }
+
+    private void install(Terminal terminal, String certificate) throws GeneralSecurityException {
+        X509Certificate made = Authority.certificate(certificate);
+        SecretFile.write(folder.file("node.pem"), Authority.keyPem(keys) + certificate);
+        terminal.out().println(folder.file("node.pem") + " is new, for " + String.join(", ", hosts(made))
+                + "; a node that runs uses it within ten seconds");
+        X509Certificate authority = folder.certificate("ca.pem");
+        terminal.out().println("  it ends on " + end(made) + ", its authority on " + end(authority));
+    }
+
+    private static LocalDate end(X509Certificate certificate) {
+        return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
+    }
+
+    private static List<String> hosts(X509Certificate certificate) throws GeneralSecurityException {
+        var names = certificate.getSubjectAlternativeNames();
+        if (names == null) throw new GeneralSecurityException("node.pem is for no host");
+        return names.stream().map(each -> String.valueOf(each.get(1))).toList();
+    }
+}
