@@ -75,4 +75,15 @@ class PlanTest {
         plan.changes().values().forEach(each -> assertEquals(List.of(1, 2, 3), each));
         assertTrue(plan.copies() == 0);
     }
+
+    @Test
+    void aBrokerThatIsGoneIsDrainedOfWhatCanBeCopied() {
+        var shared = new TopicPartition("t", 0);
+        var only = new TopicPartition("t", 1);
+        Plan plan = new Plan(Map.of(shared, List.of(3, 1), only, List.of(3)), List.of(1, 2))
+                .drain(3).without(List.of(only));
+
+        assertEquals(Map.of(shared, List.of(2, 1)), plan.changes());
+        assertEquals(List.of(only), plan.heldBy(3));
+    }
 }
