@@ -1,6 +1,7 @@
 package moldau.streams;
 
 import moldau.client.common.header.internals.RecordHeaders;
+import moldau.streams.state.AggregationWithHeaders;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.TimestampedKeyValueStore;
 import moldau.streams.state.TimestampedKeyValueStoreWithHeaders;
@@ -17,6 +18,7 @@ enum Seen {
             return switch (element) {
                 case ValueAndTimestamp<?> timestamped -> timestamped.value();
                 case ValueTimestampHeaders<?> whole -> whole.value();
+                case AggregationWithHeaders<?> whole -> whole.aggregation();
                 case null, default -> element;
             };
         }

@@ -28,7 +28,7 @@ public class TestInputTopic<K, V> {
 
     private static Duration checked(Duration advance) {
         if (advance.isNegative()) {
-            throw new IllegalArgumentException("autoAdvance must be positive");
+            throw new IllegalArgumentException("Time cannot go back from record to record, as by " + advance);
         }
         return advance;
     }
@@ -37,7 +37,7 @@ public class TestInputTopic<K, V> {
     public void advanceTime(Duration advance) {
         if (advance.isNegative()) {
             throw new IllegalArgumentException(
-                    "Negative duration cannot be applied to advance time.");
+                    "Time cannot be moved back, as by " + advance);
         }
         currentTime = currentTime.plus(advance);
     }

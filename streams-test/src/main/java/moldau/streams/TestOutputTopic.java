@@ -52,8 +52,8 @@ public class TestOutputTopic<K, V> {
         while (!isEmpty()) {
             TestRecord<K, V> record = readRecord();
             if (record.key() == null) {
-                throw new IllegalStateException("Null keys not allowed with readKeyValuesToMap"
-                        + " method");
+                throw new IllegalStateException("A record of " + topic + " has no key, so that it has no place in a"
+                        + " map. Read a list instead.");
             }
             values.put(record.key(), record.value());
         }

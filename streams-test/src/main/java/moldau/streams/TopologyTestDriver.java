@@ -70,8 +70,8 @@ public class TopologyTestDriver implements Closeable {
 
     /// Results that are due by time come at once, not only once a second.
     private static final List<String> EMIT_INTERVALS = List.of(
-            "__emit.interval.ms.kstreams.windowed.aggregation__",
-            "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__");
+            StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION,
+            StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX);
 
     private final Written written = new Written();
     private final SubTopology sub;
@@ -136,7 +136,7 @@ public class TopologyTestDriver implements Closeable {
 
     /// Lets time pass, and calls punctuators that are due by it.
     public void advanceWallClockTime(Duration advance) {
-        Objects.requireNonNull(advance, "advance cannot be null");
+        Objects.requireNonNull(advance, "advance is null");
         wallClockMs += advance.toMillis();
         task.punctuateWallClock(wallClockMs);
         commit();
@@ -172,7 +172,7 @@ public class TopologyTestDriver implements Closeable {
     void pipe(String topic, byte[] key, byte[] value, Headers headers, long timestampMs) {
         boolean known = enqueue(topic, key, value, headers, timestampMs);
         if (!known) {
-            throw new IllegalArgumentException("Unknown topic: " + topic + ". The topology reads "
+            throw new IllegalArgumentException("Nobody reads topic " + topic + ". The topology reads "
                     + new TreeSet<>(sub.sourceTopics()) + new TreeSet<>(globalTopics));
         }
         processAll();
@@ -220,8 +220,8 @@ public class TopologyTestDriver implements Closeable {
             circulate();
         }
         if (task.inputs().stream().anyMatch(input -> task.buffered(input) > 0)) {
-            LOG.info("Due to max.task.idle.ms, some records cannot be processed now. Advancing the"
-                    + " wall-clock time or piping records into the empty topics lets them go on.");
+            LOG.info("Some records wait for other topics, as max.task.idle.ms says. Pipe records into those, or"
+                    + " advance the wall clock.");
         }
     }
 
@@ -246,11 +246,10 @@ public class TopologyTestDriver implements Closeable {
     ProducerRecord<byte[], byte[]> read(String topic) {
         Deque<ProducerRecord<byte[], byte[]>> records = written.of(topic);
         if (records == null) {
-            throw new NoSuchElementException("Uninitialized topic: " + topic
-                    + ". The topology wrote nothing to it, only to "
+            throw new NoSuchElementException("The topology wrote nothing to " + topic + ", only to "
                     + new TreeSet<>(written.topics()));
         }
-        if (records.isEmpty()) throw new NoSuchElementException("Empty topic: " + topic);
+        if (records.isEmpty()) throw new NoSuchElementException("All records of " + topic + " have been read.");
         return records.remove();
     }
 
@@ -276,8 +275,8 @@ public class TopologyTestDriver implements Closeable {
             case null, default -> null;
         };
         if (method != null) {
-            throw new IllegalArgumentException("Store " + name + " is of a built-in kind and should"
-                    + " be accessed via `" + method + "`");
+            throw new IllegalArgumentException("Store " + name + " is one of the library's. Ask for it with "
+                    + method);
         }
         return store;
     }
@@ -338,9 +337,12 @@ public class TopologyTestDriver implements Closeable {
                 ? (WindowStore<K, ValueTimestampHeaders<V>>) (WindowStore<?, ?>) found : null;
     }
 
-    /// A session store; null if there is none.
+    /// A session store, seen as one of plain aggregates; null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
+        if (store(name) instanceof SessionStoreWithHeaders<?, ?> found) {
+            return new SessionsSeen<>((SessionStoreWithHeaders<K, V>) found);
+        }
         return store(name) instanceof SessionStore<?, ?> found ? (SessionStore<K, V>) found : null;
     }
 

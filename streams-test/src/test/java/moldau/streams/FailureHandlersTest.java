@@ -108,7 +108,7 @@ class FailureHandlersTest {
                     assertThrows(StreamsException.class, () -> in.pipeInput("k", 2L));
 
             assertInstanceOf(IllegalStateException.class, failed.getCause());
-            assertTrue(failed.getMessage().contains("processor=odd"), failed.getMessage());
+            assertTrue(failed.getMessage().contains("Processor odd"), failed.getMessage());
             assertTrue(failed.getMessage().contains("topic=in"), failed.getMessage());
         }
     }

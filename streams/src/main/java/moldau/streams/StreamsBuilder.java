@@ -2,7 +2,6 @@ package moldau.streams;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import moldau.client.common.utils.Bytes;
@@ -15,7 +14,6 @@ import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.StoreBuilder;
-import moldau.streams.topology.Blueprint;
 
 /// The beginning of a program of streams and tables.
 ///
@@ -30,18 +28,24 @@ import moldau.streams.topology.Blueprint;
 /// Topology topology = builder.build();
 /// ```
 public class StreamsBuilder {
-    private final Program program = new Program();
     private final Topology topology;
-    private final Blueprint blueprint = new Blueprint();
+    private final Program program;
 
     public StreamsBuilder() {
-        this.topology = new Topology(blueprint);
+        this.topology = new Topology();
+        this.program = new Program(topology.blueprint(), Topology::checkNew);
     }
 
     /// @param topologyConfigs settings that matter while the topology is built
+    @SuppressWarnings("this-escape")
     public StreamsBuilder(TopologyConfig topologyConfigs) {
-        this();
-        Objects.requireNonNull(topologyConfigs, "topologyConfigs cannot be null");
+        this.topology = newTopology(topologyConfigs);
+        this.program = new Program(topology.blueprint(), Topology::checkNew);
+    }
+
+    /// For builders that make a kind of topology of their own. Called by the constructor.
+    protected Topology newTopology(TopologyConfig topologyConfigs) {
+        return new Topology(topologyConfigs);
     }
 
     /// Reads a topic as a stream.
@@ -136,7 +140,7 @@ public class StreamsBuilder {
 
     /// The same, optimized as `topology.optimization` in the properties says.
     public synchronized Topology build(Properties props) {
-        program.build(blueprint, props);
+        program.build(props);
         return topology;
     }
 }

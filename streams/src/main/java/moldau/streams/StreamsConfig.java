@@ -1,24 +1,29 @@
 package moldau.streams;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.base.settings.Settings;
 import moldau.client.common.Configurable;
+import moldau.client.common.IsolationLevel;
+import moldau.client.common.config.AbstractConfig;
+import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
+import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.serialization.Serde;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.ProducerSettings;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.slf4j.Logger;
@@ -26,7 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /// The settings of an application, checked. Names are constants here, as programs know them; what
 /// each means, its default and limits are in [StreamsSettings].
-public class StreamsConfig {
+public class StreamsConfig extends AbstractConfig {
+    @Deprecated
+    public static final int DUMMY_THREAD_INDEX = 1;
     public static final long MAX_TASK_IDLE_MS_DISABLED = -1;
     public static final long STATE_CLEANUP_DIR_MAX_AGE_MS_DISABLED = -1;
     public static final int MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE = 5;
@@ -171,6 +178,43 @@ public class StreamsConfig {
     public static final String TOPOLOGY_DESCRIPTION_PUSH_ENABLED_CONFIG =
             "topology.description.push.enabled";
 
+    @Deprecated
+    public static final String BUFFERED_RECORDS_PER_PARTITION_DOC =
+            StreamsSettings.BUFFERED_RECORDS_PER_PARTITION.note();
+    @Deprecated
+    public static final String CACHE_MAX_BYTES_BUFFERING_DOC = StreamsSettings.CACHE_MAX_BYTES_BUFFERING.note();
+    @Deprecated
+    public static final String DEFAULT_CLIENT_SUPPLIER_DOC = StreamsSettings.DEFAULT_CLIENT_SUPPLIER.note();
+    @Deprecated
+    public static final String DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_DOC =
+            StreamsSettings.DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER.note();
+    @Deprecated
+    public static final String DEFAULT_DSL_STORE_DOC = StreamsSettings.DEFAULT_DSL_STORE.note();
+    @Deprecated
+    public static final String DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_DOC =
+            StreamsSettings.DEFAULT_TIMESTAMP_EXTRACTOR.note();
+    @Deprecated
+    public static final String ENABLE_METRICS_PUSH_DOC = StreamsSettings.ENABLE_METRICS_PUSH.note();
+    @Deprecated
+    public static final String MAX_TASK_IDLE_MS_DOC = StreamsSettings.MAX_TASK_IDLE_MS.note();
+    @Deprecated
+    public static final String PROCESSING_EXCEPTION_HANDLER_CLASS_DOC =
+            StreamsSettings.PROCESSING_EXCEPTION_HANDLER.note();
+    @Deprecated
+    public static final String RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST_DOC =
+            StreamsSettings.RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST.note();
+    @Deprecated
+    public static final String RACK_AWARE_ASSIGNMENT_STRATEGY_DOC =
+            StreamsSettings.RACK_AWARE_ASSIGNMENT_STRATEGY.note();
+    @Deprecated
+    public static final String RACK_AWARE_ASSIGNMENT_TRAFFIC_COST_DOC =
+            StreamsSettings.RACK_AWARE_ASSIGNMENT_TRAFFIC_COST.note();
+    @Deprecated
+    public static final String STATESTORE_CACHE_MAX_BYTES_DOC = StreamsSettings.STATESTORE_CACHE_MAX_BYTES.note();
+    @Deprecated
+    public static final String TASK_TIMEOUT_MS_DOC = StreamsSettings.TASK_TIMEOUT_MS.note();
+
+    private static final ConfigDef DEFINITION = TableDefinitions.of(StreamsSettings.TABLE);
     private static final Logger LOG = LoggerFactory.getLogger(StreamsConfig.class);
 
     /// Settings that begin so are for others: clients, topics, tags, and the library's own.
@@ -180,25 +224,63 @@ public class StreamsConfig {
 
     private static final long EXACTLY_ONCE_COMMIT_INTERVAL_MS = 100;
 
-    private final Map<String, Object> originals;
     private final Settings settings;
+
+    /// Settings for tests and frameworks, which applications leave alone.
+    public static class InternalConfig {
+        public static final String EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX =
+                "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__";
+        public static final String EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION =
+                "__emit.interval.ms.kstreams.windowed.aggregation__";
+
+        public static boolean getBoolean(Map<String, Object> configs, String key, boolean defaultValue) {
+            Object value = configs.get(key);
+            return value == null ? defaultValue : Boolean.parseBoolean(value.toString());
+        }
+
+        public static long getLong(Map<String, Object> configs, String key, long defaultValue) {
+            Object value = configs.get(key);
+            return value == null ? defaultValue : Long.parseLong(value.toString());
+        }
+
+        public static String getString(Map<String, Object> configs, String key, String defaultValue) {
+            return configs.get(key) instanceof String value ? value : defaultValue;
+        }
+    }
 
     /// @throws ConfigException if a setting is missing or has a value that it cannot have
     public StreamsConfig(Map<?, ?> props) {
-        Map<String, Object> given = new HashMap<>();
+        this(props, true);
+    }
+
+    @SuppressWarnings("this-escape")
+    protected StreamsConfig(Map<?, ?> props, boolean doLog) {
+        super(DEFINITION, props, doLog);
         Map<String, String> texts = new HashMap<>();
-        props.forEach((key, value) -> {
-            given.put(key.toString(), value);
-            if (value != null) texts.put(key.toString(), text(value));
+        super.originals().forEach((key, value) -> {
+            if (value != null) texts.put(key, text(value));
         });
-        originals = Collections.unmodifiableMap(given);
         settings = switch (Settings.parse(StreamsSettings.TABLE, texts)) {
             case Settings.Parsed.Good(Settings good) -> good;
             case Settings.Parsed.Bad bad -> throw new ConfigException(bad.message());
         };
         for (Settings.Unknown unknown : settings.unknown()) {
-            if (!belongsToOthers(unknown.key())) LOG.warn("{}", unknown);
+            if (doLog && !belongsToOthers(unknown.key())) LOG.warn("{}", unknown);
         }
+        StreamsConfigChecks.check(this);
+    }
+
+    /// A copy of the definitions of all settings.
+    public static ConfigDef configDef() {
+        return new ConfigDef(DEFINITION);
+    }
+
+    /// Commits are more frequent under exactly-once, where others see results only after them.
+    @Override
+    protected Map<String, Object> postProcessParsedConfig(Map<String, Object> parsedValues) {
+        boolean isExact = EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG));
+        return isExact && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG)
+                ? Map.of(COMMIT_INTERVAL_MS_CONFIG, EXACTLY_ONCE_COMMIT_INTERVAL_MS) : Map.of();
     }
 
     private static String text(Object value) {
@@ -267,56 +349,54 @@ public class StreamsConfig {
         return settings;
     }
 
-    /// The settings as they were given.
-    public Map<String, Object> originals() {
-        return originals;
+    /// What processors and stores are shown: all that was given, and the defaults of the rest.
+    public Map<String, Object> appConfigs() {
+        Map<String, Object> all = new HashMap<>(originals());
+        all.putAll(values());
+        return all;
     }
 
-    /// The given settings whose names begin with `prefix`, without it.
-    public Map<String, Object> originalsWithPrefix(String prefix) {
-        Map<String, Object> found = new HashMap<>();
-        originals.forEach((key, value) -> {
-            if (key.startsWith(prefix) && key.length() > prefix.length()) {
-                found.put(key.substring(prefix.length()), value);
-            }
-        });
-        return found;
+    /// Of a thread's consumer in the group.
+    ///
+    /// @param threadIdx tells static members of one instance apart
+    public Map<String, Object> getMainConsumerConfigs(String groupId, String clientId, int threadIdx) {
+        return new StreamsClientConfigs(this).mainConsumer(groupId, clientId, threadIdx);
     }
 
-    public String getString(String key) {
-        return (String) value(key);
+    public Map<String, Object> getRestoreConsumerConfigs(String clientId) {
+        return new StreamsClientConfigs(this).lonelyConsumer(RESTORE_CONSUMER_PREFIX, clientId);
     }
 
-    public Integer getInt(String key) {
-        return (Integer) value(key);
+    public Map<String, Object> getGlobalConsumerConfigs(String clientId) {
+        return new StreamsClientConfigs(this).lonelyConsumer(GLOBAL_CONSUMER_PREFIX, clientId + "-global-consumer");
     }
 
-    public Long getLong(String key) {
-        return key.equals(COMMIT_INTERVAL_MS_CONFIG)
-                ? (Long) commitIntervalMs() : (Long) value(key);
+    public Map<String, Object> getProducerConfigs(String clientId) {
+        return new StreamsClientConfigs(this).producer(clientId);
     }
 
-    public Boolean getBoolean(String key) {
-        return (Boolean) value(key);
+    public Map<String, Object> getAdminConfigs(String clientId) {
+        return new StreamsClientConfigs(this).admin(clientId);
     }
 
-    @SuppressWarnings("unchecked")
-    public List<String> getList(String key) {
-        return (List<String>) value(key);
+    /// The settings `client.tag.*`, without that beginning.
+    public Map<String, String> getClientTags() {
+        Map<String, String> tags = new HashMap<>();
+        originalsWithPrefix(CLIENT_TAG_PREFIX).forEach((key, value) -> tags.put(key, String.valueOf(value)));
+        return tags;
     }
 
-    private Object value(String key) {
-        if (!StreamsSettings.TABLE.has(key)) {
-            throw new ConfigException("Unknown configuration '" + key + "'");
-        }
-        return settings.find(StreamsSettings.TABLE.get(key)).orElse(null);
+    public IsolationLevel defaultInteractiveQueryIsolationLevel() {
+        return IsolationLevel.valueOf(
+                getString(DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL_CONFIG).toUpperCase(Locale.ROOT));
     }
 
-    /// More often under exactly-once, where others see results only after the commit.
+    protected boolean isStreamsProtocolEnabled() {
+        return getString(GROUP_PROTOCOL_CONFIG).equalsIgnoreCase("streams");
+    }
+
     public long commitIntervalMs() {
-        return exactlyOnce() && !settings.isGiven(StreamsSettings.COMMIT_INTERVAL_MS)
-                ? EXACTLY_ONCE_COMMIT_INTERVAL_MS
-                : settings.get(StreamsSettings.COMMIT_INTERVAL_MS);
+        return getLong(COMMIT_INTERVAL_MS_CONFIG);
     }
 
     public boolean exactlyOnce() {
@@ -331,20 +411,31 @@ public class StreamsConfig {
                 : StreamsSettings.STATESTORE_CACHE_MAX_BYTES);
     }
 
-    /// A new serde, configured; null if none is set.
+    /// A new serde, configured.
+    ///
+    /// @throws ConfigException if none is set
     public Serde<?> defaultKeySerde() {
         return serde(DEFAULT_KEY_SERDE_CLASS_CONFIG, true);
     }
 
-    /// A new serde, configured; null if none is set.
+    /// A new serde, configured.
+    ///
+    /// @throws ConfigException if none is set
     public Serde<?> defaultValueSerde() {
         return serde(DEFAULT_VALUE_SERDE_CLASS_CONFIG, false);
     }
 
     private Serde<?> serde(String key, boolean isKey) {
-        Serde<?> serde = instance(key, Serde.class);
-        if (serde != null) serde.configure(originals, isKey);
-        return serde;
+        Class<?> type = getClass(key);
+        if (type == null) throw new ConfigException(key + " is not set. Set it, or give each operation its serdes.");
+        try {
+            Serde<?> serde = instance(key, Serde.class);
+            serde.configure(originals(), isKey);
+            return serde;
+        } catch (RuntimeException failed) {
+            throw new StreamsException(key + " names " + type.getName() + ", which cannot be set up: "
+                    + failed.getMessage(), failed);
+        }
     }
 
     /// What `default.client.supplier` names.
@@ -369,27 +460,38 @@ public class StreamsConfig {
                 ProductionExceptionHandler.class);
     }
 
+    @Deprecated
+    public DeserializationExceptionHandler defaultDeserializationExceptionHandler() {
+        return instance(DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, DeserializationExceptionHandler.class);
+    }
+
+    @Deprecated
+    public ProductionExceptionHandler defaultProductionExceptionHandler() {
+        return instance(DEFAULT_PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG, ProductionExceptionHandler.class);
+    }
+
     public ProcessingExceptionHandler processingExceptionHandler() {
         return instance(
                 PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, ProcessingExceptionHandler.class);
     }
 
     private String newer(String name, String oldName) {
-        return !originals.containsKey(name) && originals.containsKey(oldName) ? oldName : name;
+        return !originals().containsKey(name) && originals().containsKey(oldName) ? oldName : name;
     }
 
     /// A new object of the class that a setting names, configured; null if it names none. Names of
     /// Kafka's classes stand for ours, so that files of settings need no change.
     public <T> T instance(String key, Class<T> kind) {
-        Object named = originals.get(key);
-        if (named == null) named = value(key);
+        Object named = originals().get(key);
+        if (named == null) named = get(key);
         if (named == null) return null;
-        if (named instanceof String name) {
-            named = name.trim().replace("org.apache.kafka.streams.", "moldau.streams.")
-                    .replace("org.apache.kafka.common.", "moldau.client.common.");
-        }
         T made = NamedClass.instance(NamedClass.of(key, named, kind));
-        if (made instanceof Configurable configurable) configurable.configure(originals);
+        if (made instanceof Configurable configurable) configurable.configure(originals());
         return made;
+    }
+
+    /// Prints the manual of all settings, as HTML.
+    public static void main(String[] args) {
+        System.out.println(DEFINITION.toHtml(4, key -> "streamsconfigs_" + key));
     }
 }

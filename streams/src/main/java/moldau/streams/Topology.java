@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.topology.BuildSettings;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StreamPartitioner;
@@ -25,19 +26,33 @@ import moldau.streams.topology.Blueprint;
 ///         .addSink("totals", "totals", "total");
 /// ```
 public class Topology {
+    /// The older and smaller form of [moldau.streams.AutoOffsetReset].
+    @Deprecated
+    public enum AutoOffsetReset {
+        EARLIEST,
+        LATEST;
+
+        /// The same in the newer form; null stays null.
+        public static moldau.streams.AutoOffsetReset newer(AutoOffsetReset older) {
+            if (older == null) return null;
+            return older == EARLIEST ? moldau.streams.AutoOffsetReset.earliest()
+                    : moldau.streams.AutoOffsetReset.latest();
+        }
+    }
+
     private final Blueprint blueprint;
 
     public Topology() {
-        this(new Blueprint());
+        this(new Blueprint(BuildSettings.none()));
     }
 
     /// @param topologyConfigs settings that matter while the topology is built
     public Topology(TopologyConfig topologyConfigs) {
-        this(new Blueprint());
-        Objects.requireNonNull(topologyConfigs, "topologyConfigs cannot be null");
+        this(new Blueprint(BuildSettings.of(Objects.requireNonNull(topologyConfigs,
+                "topologyConfigs is null"))));
     }
 
-    Topology(Blueprint blueprint) {
+    private Topology(Blueprint blueprint) {
         this.blueprint = blueprint;
     }
 
@@ -55,11 +70,11 @@ public class Topology {
         return source(name, TopologyNode.Reading.DEFAULT, topicPattern);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, String name, String... topics) {
+    public Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name, String... topics) {
         return source(name, new TopologyNode.Reading(offsetReset, null, null, null), topics);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
+    public Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
         return source(name, new TopologyNode.Reading(offsetReset, null, null, null), topicPattern);
     }
 
@@ -73,12 +88,12 @@ public class Topology {
         return source(name, new TopologyNode.Reading(null, timestampExtractor, null, null), topicPattern);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
+    public Topology addSource(moldau.streams.AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
             String name, String... topics) {
         return source(name, new TopologyNode.Reading(offsetReset, timestampExtractor, null, null), topics);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
+    public Topology addSource(moldau.streams.AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor,
             String name, Pattern topicPattern) {
         return source(
                 name, new TopologyNode.Reading(offsetReset, timestampExtractor, null, null), topicPattern);
@@ -96,13 +111,13 @@ public class Topology {
                 topicPattern);
     }
 
-    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
+    public <K, V> Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name,
             Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer, String... topics) {
         return source(name,
                 new TopologyNode.Reading(offsetReset, null, keyDeserializer, valueDeserializer), topics);
     }
 
-    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
+    public <K, V> Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name,
             Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer,
             Pattern topicPattern) {
         return source(name,
@@ -110,18 +125,66 @@ public class Topology {
                 topicPattern);
     }
 
-    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
+    public <K, V> Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name,
             TimestampExtractor timestampExtractor, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, String... topics) {
         return source(name, new TopologyNode.Reading(
                 offsetReset, timestampExtractor, keyDeserializer, valueDeserializer), topics);
     }
 
-    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name,
+    public <K, V> Topology addSource(moldau.streams.AutoOffsetReset offsetReset, String name,
             TimestampExtractor timestampExtractor, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, Pattern topicPattern) {
         return source(name, new TopologyNode.Reading(offsetReset, timestampExtractor, keyDeserializer,
                 valueDeserializer), topicPattern);
+    }
+
+    @Deprecated
+    public Topology addSource(AutoOffsetReset offsetReset, String name, String... topics) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, topics);
+    }
+
+    @Deprecated
+    public Topology addSource(AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, topicPattern);
+    }
+
+    @Deprecated
+    public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor, String name,
+            String... topics) {
+        return addSource(AutoOffsetReset.newer(offsetReset), timestampExtractor, name, topics);
+    }
+
+    @Deprecated
+    public Topology addSource(AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor, String name,
+            Pattern topicPattern) {
+        return addSource(AutoOffsetReset.newer(offsetReset), timestampExtractor, name, topicPattern);
+    }
+
+    @Deprecated
+    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name, Deserializer<K> keyDeserializer,
+            Deserializer<V> valueDeserializer, String... topics) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, keyDeserializer, valueDeserializer, topics);
+    }
+
+    @Deprecated
+    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name, Deserializer<K> keyDeserializer,
+            Deserializer<V> valueDeserializer, Pattern topicPattern) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, keyDeserializer, valueDeserializer, topicPattern);
+    }
+
+    @Deprecated
+    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name, TimestampExtractor timestampExtractor,
+            Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer, String... topics) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, timestampExtractor, keyDeserializer,
+                valueDeserializer, topics);
+    }
+
+    @Deprecated
+    public <K, V> Topology addSource(AutoOffsetReset offsetReset, String name, TimestampExtractor timestampExtractor,
+            Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer, Pattern topicPattern) {
+        return addSource(AutoOffsetReset.newer(offsetReset), name, timestampExtractor, keyDeserializer,
+                valueDeserializer, topicPattern);
     }
 
     private Topology source(String name, TopologyNode.Reading reading, String... topics) {
@@ -130,7 +193,7 @@ public class Topology {
     }
 
     private Topology source(String name, TopologyNode.Reading reading, Pattern pattern) {
-        Objects.requireNonNull(pattern, "topicPattern can't be null");
+        Objects.requireNonNull(pattern, "topicPattern is null");
         blueprint.add(new TopologyNode.Source(name, List.of(), pattern, reading));
         return this;
     }
@@ -185,12 +248,12 @@ public class Topology {
     }
 
     private static TopologyNode.FixedTopic fixed(String topic) {
-        return new TopologyNode.FixedTopic(Objects.requireNonNull(topic, "topic must not be null"));
+        return new TopologyNode.FixedTopic(Objects.requireNonNull(topic, "topic is null"));
     }
 
     private Topology sink(String name, TopicNameExtractor<?, ?> topics, TopologyNode.Writing writing,
             String... parentNames) {
-        Objects.requireNonNull(topics, "topicExtractor must not be null");
+        Objects.requireNonNull(topics, "topicExtractor is null");
         blueprint.add(new TopologyNode.Sink(name, topics, writing, List.of(parentNames)));
         return this;
     }
@@ -198,17 +261,17 @@ public class Topology {
     /// Adds a node that processes what these parents give on. The supplier's stores come with it.
     public <KIn, VIn, KOut, VOut> Topology addProcessor(String name,
             ProcessorSupplier<KIn, VIn, KOut, VOut> processorSupplier, String... parentNames) {
-        Objects.requireNonNull(processorSupplier, "processor supplier must not be null");
+        Objects.requireNonNull(processorSupplier, "processor supplier is null");
         checkNew(processorSupplier);
         blueprint.add(new TopologyNode.Worker(name, processorSupplier, List.of(parentNames)));
         return this;
     }
 
     /// Tasks run side by side, so that they cannot share a processor.
-    private static void checkNew(Supplier<?> supplier) {
+    static void checkNew(Supplier<?> supplier) {
         if (supplier.get() == supplier.get()) {
-            throw new IllegalArgumentException(supplier.getClass().getName() + " generates single"
-                    + " reference. Supplier#get() must return a new object each time it is called.");
+            throw new IllegalArgumentException(supplier.getClass().getName() + " gives the same processor each time,"
+                    + " but every task needs one of its own. Let get() make a new one, as MyProcessor::new does.");
         }
     }
 
@@ -235,7 +298,7 @@ public class Topology {
             String processorName, ProcessorSupplier<K, V, Void, Void> processorSupplier) {
         storeBuilder.withLoggingDisabled();
         checkNew(processorSupplier);
-        source(sourceName, new TopologyNode.Reading(AutoOffsetReset.earliest(), timestampExtractor,
+        source(sourceName, new TopologyNode.Reading(moldau.streams.AutoOffsetReset.earliest(), timestampExtractor,
                 keyDeserializer, valueDeserializer), topic);
         blueprint.add(new TopologyNode.Worker(processorName, processorSupplier, List.of(sourceName)));
         blueprint.addStateStore(storeBuilder, processorName);

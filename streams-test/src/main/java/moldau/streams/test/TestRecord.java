@@ -30,9 +30,8 @@ public class TestRecord<K, V> {
     private static Instant instant(Long timestampMs) {
         if (timestampMs == null) return null;
         if (timestampMs < 0) {
-            throw new IllegalArgumentException(String.format(
-                    "Invalid timestamp: %d. Timestamp should always be non-negative or null.",
-                    timestampMs));
+            throw new IllegalArgumentException(
+                    "The time of a record is 0 or later, or null for the topic's next; not " + timestampMs);
         }
         return Instant.ofEpochMilli(timestampMs);
     }
@@ -110,5 +109,10 @@ public class TestRecord<K, V> {
     @Override
     public int hashCode() {
         return Objects.hash(headers, key, value, recordTime);
+    }
+
+    /// Whether key, value, headers and time are equal; a record of a test has no partition.
+    public boolean equalsIgnorePartition(TestRecord<? extends K, ? super V> other) {
+        return equals(other);
     }
 }

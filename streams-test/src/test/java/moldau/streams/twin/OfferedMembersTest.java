@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -25,7 +24,7 @@ import org.apache.kafka.streams.TopologyTestDriver;
 import org.junit.jupiter.api.Test;
 
 /// Programs find every public class, method, constructor and constant of Apache Kafka Streams under
-/// the new package names, except for what is deprecated there and for what `missing.txt` lists with
+/// the new package names, deprecated ones too, except for what `missing.txt` lists with
 /// the reason.
 class OfferedMembersTest {
     private static final String LIST = "missing.txt";
@@ -81,16 +80,15 @@ class OfferedMembersTest {
     private static boolean isOffered(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getEnclosingClass()) {
             if (!Modifier.isPublic(each.getModifiers()) || each.isAnonymousClass()
-                    || each.isAnnotationPresent(Deprecated.class)) {
+                    ) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean isOffered(int modifiers, boolean isSynthetic, AccessibleObject member) {
-        return Modifier.isPublic(modifiers) && !isSynthetic
-                && !member.isAnnotationPresent(Deprecated.class);
+    private static boolean isOffered(int modifiers, boolean isSynthetic) {
+        return Modifier.isPublic(modifiers) && !isSynthetic;
     }
 
     private static void addMissing(Class<?> type, TreeSet<String> missing) {
@@ -102,13 +100,13 @@ class OfferedMembersTest {
             return;
         }
         for (Constructor<?> each : type.getDeclaredConstructors()) {
-            if (isOffered(each.getModifiers(), each.isSynthetic(), each)
+            if (isOffered(each.getModifiers(), each.isSynthetic())
                     && Arrays.stream(twin.getConstructors()).noneMatch(has(each))) {
                 missing.add(shortName(type) + "." + text("new", each));
             }
         }
         for (Method each : type.getDeclaredMethods()) {
-            if (isOffered(each.getModifiers(), each.isSynthetic(), each)
+            if (isOffered(each.getModifiers(), each.isSynthetic())
                     && !isOfObject(each) && Arrays.stream(twin.getMethods()).noneMatch(
                             other -> other.getName().equals(each.getName())
                                     && has(each).test(other))) {
@@ -116,7 +114,7 @@ class OfferedMembersTest {
             }
         }
         for (Field each : type.getDeclaredFields()) {
-            if (isOffered(each.getModifiers(), each.isSynthetic(), each) && Arrays.stream(
+            if (isOffered(each.getModifiers(), each.isSynthetic()) && Arrays.stream(
                     twin.getFields()).noneMatch(other -> other.getName().equals(each.getName()))) {
                 missing.add(shortName(type) + "." + each.getName());
             }

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 import moldau.client.common.header.Header;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.StreamsConfig;
 
 /// Records for `errors.dead.letter.queue.topic.name`: the input's bytes with the error in headers.
 final class DeadLetters {
     private String topic;
 
     void configure(Map<String, ?> configs) {
-        Object name = configs.get("errors.dead.letter.queue.topic.name");
+        Object name = configs.get(StreamsConfig.ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME_CONFIG);
         topic = name == null ? null : name.toString();
     }
 
@@ -32,7 +33,7 @@ final class DeadLetters {
         }
         StringWriter trace = new StringWriter();
         exception.printStackTrace(new PrintWriter(trace, true));
-        header(letter, "exception", exception.toString());
+        header(letter, "exception", exception.getClass().getName());
         header(letter, "message", exception.getMessage());
         header(letter, "stacktrace", trace.toString());
         header(letter, "topic", context.topic());

@@ -4,6 +4,7 @@ import java.util.List;
 import moldau.client.common.Configurable;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.engine.task.FailureSite;
 
 /// Asked when bytes cannot be made a key or a value.
 public interface DeserializationExceptionHandler extends Configurable {
@@ -11,8 +12,44 @@ public interface DeserializationExceptionHandler extends Configurable {
     /// @param exception what the deserializer threw
     default Response handleError(ErrorHandlerContext context,
             ConsumerRecord<byte[], byte[]> record, Exception exception) {
+        return handle(context, record, exception).newer();
+    }
+
+    /// The older form of [#handleError].
+    @Deprecated
+    default DeserializationHandlerResponse handle(
+            ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
+        return handle(context instanceof FailureSite site ? site.processorContext() : null, record, exception);
+    }
+
+    /// The oldest form of [#handleError].
+    @Deprecated
+    default DeserializationHandlerResponse handle(moldau.streams.processor.ProcessorContext context,
+            ConsumerRecord<byte[], byte[]> record, Exception exception) {
         throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
                 + " handleError(ErrorHandlerContext, ConsumerRecord, Exception).");
+    }
+
+    /// The older form of [Response], without dead letters.
+    @Deprecated
+    enum DeserializationHandlerResponse {
+        CONTINUE(0, "CONTINUE"),
+        FAIL(1, "FAIL");
+
+        public final String name;
+        public final int id;
+
+        DeserializationHandlerResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+
+        private Response newer() {
+            return switch (this) {
+                case CONTINUE -> Response.resume();
+                case FAIL -> Response.fail();
+            };
+        }
     }
 
     enum Result {

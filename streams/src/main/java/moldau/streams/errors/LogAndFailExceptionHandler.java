@@ -2,6 +2,7 @@ package moldau.streams.errors;
 
 import java.util.Map;
 import moldau.client.consumer.ConsumerRecord;
+import org.eclipse.jetty.server.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +15,7 @@ public class LogAndFailExceptionHandler implements DeserializationExceptionHandl
     @Override
     public Response handleError(ErrorHandlerContext context,
             ConsumerRecord<byte[], byte[]> record, Exception exception) {
-        LOG.error("Exception caught during deserialization:"
+        LOG.error("A record cannot be read:"
                         + " node {}, task {}, source {}-{}, offset {}",
                 context.processorNodeId(), context.taskId(), context.topic(),
                 context.partition(), context.offset(), exception);

@@ -2,6 +2,7 @@ package moldau.streams.errors;
 
 import java.util.Map;
 import moldau.streams.processor.api.Record;
+import org.eclipse.jetty.server.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +16,7 @@ public class LogAndFailProcessingExceptionHandler implements ProcessingException
     @Override
     public Response handleError(ErrorHandlerContext context,
             Record<?, ?> record, Exception exception) {
-        LOG.error("Exception caught during processing:"
+        LOG.error("A processor failed:"
                         + " node {}, task {}, source {}-{}, offset {}",
                 context.processorNodeId(), context.taskId(), context.topic(),
                 context.partition(), context.offset(), exception);

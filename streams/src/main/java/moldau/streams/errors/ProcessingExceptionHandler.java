@@ -10,15 +10,43 @@ public interface ProcessingExceptionHandler extends Configurable {
     /// @param record what the processor was given; null if a punctuator threw
     default Response handleError(
             ErrorHandlerContext context, Record<?, ?> record, Exception exception) {
+        return handle(context, record, exception).newer();
+    }
+
+    /// The older form of [#handleError].
+    @Deprecated
+    default ProcessingHandlerResponse handle(ErrorHandlerContext context, Record<?, ?> record, Exception exception) {
         throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
                 + " handleError(ErrorHandlerContext, Record, Exception).");
     }
 
+    /// The older form of [Response], without dead letters.
+    @Deprecated
+    enum ProcessingHandlerResponse {
+        CONTINUE(1, "CONTINUE"),
+        FAIL(2, "FAIL");
+
+        public final String name;
+        public final int id;
+
+        ProcessingHandlerResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+
+        private Response newer() {
+            return switch (this) {
+                case CONTINUE -> Response.resume();
+                case FAIL -> Response.fail();
+            };
+        }
+    }
+
     enum Result {
         /// Drop the record and go on. What it did before the error stays done.
-        RESUME(0, "RESUME"),
+        RESUME(1, "RESUME"),
         /// Stop.
-        FAIL(1, "FAIL");
+        FAIL(2, "FAIL");
 
         public final String name;
         public final int id;

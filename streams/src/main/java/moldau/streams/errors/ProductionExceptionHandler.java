@@ -9,6 +9,19 @@ public interface ProductionExceptionHandler extends Configurable {
     /// Sending failed.
     default Response handleError(ErrorHandlerContext context,
             ProducerRecord<byte[], byte[]> record, Exception exception) {
+        return handle(context, record, exception).newer();
+    }
+
+    /// The older form of [#handleError].
+    @Deprecated
+    default ProductionExceptionHandlerResponse handle(
+            ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception exception) {
+        return handle(record, exception);
+    }
+
+    /// The oldest form of [#handleError].
+    @Deprecated
+    default ProductionExceptionHandlerResponse handle(ProducerRecord<byte[], byte[]> record, Exception exception) {
         throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
                 + " handleError(ErrorHandlerContext, ProducerRecord, Exception).");
     }
@@ -17,11 +30,51 @@ public interface ProductionExceptionHandler extends Configurable {
     @SuppressWarnings("rawtypes")
     default Response handleSerializationError(ErrorHandlerContext context, ProducerRecord record,
             Exception exception, SerializationExceptionOrigin origin) {
-        return Response.fail();
+        return handleSerializationException(context, record, exception, origin).newer();
+    }
+
+    /// The older form of [#handleSerializationError].
+    @Deprecated
+    @SuppressWarnings("rawtypes")
+    default ProductionExceptionHandlerResponse handleSerializationException(ErrorHandlerContext context,
+            ProducerRecord record, Exception exception, SerializationExceptionOrigin origin) {
+        return handleSerializationException(record, exception);
+    }
+
+    /// The oldest form of [#handleSerializationError].
+    @Deprecated
+    @SuppressWarnings("rawtypes")
+    default ProductionExceptionHandlerResponse handleSerializationException(
+            ProducerRecord record, Exception exception) {
+        return ProductionExceptionHandlerResponse.FAIL;
     }
 
     enum SerializationExceptionOrigin {
         KEY, VALUE
+    }
+
+    /// The older form of [Response], without dead letters.
+    @Deprecated
+    enum ProductionExceptionHandlerResponse {
+        CONTINUE(0, "CONTINUE"),
+        FAIL(1, "FAIL"),
+        RETRY(2, "RETRY");
+
+        public final String name;
+        public final int id;
+
+        ProductionExceptionHandlerResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+
+        private Response newer() {
+            return switch (this) {
+                case CONTINUE -> Response.resume();
+                case FAIL -> Response.fail();
+                case RETRY -> Response.retry();
+            };
+        }
     }
 
     enum Result {

@@ -27,7 +27,7 @@ public class TaskCorruptedException extends StreamsException {
     }
 
     private static String message(Set<TaskId> tasks) {
-        return "Tasks " + tasks + " are corrupted and hence need to be re-initialized";
+        return "Tasks " + tasks + " have stores that cannot be trusted, and restore them from the beginning";
     }
 
     public Set<TaskId> corruptedTasks() {

@@ -5,11 +5,11 @@ public class UnknownTopologyException extends StreamsException {
     private static final long serialVersionUID = 1;
 
     public UnknownTopologyException(String message, String namedTopology) {
-        super(message + " due to being unable to locate a Topology named " + namedTopology);
+        super(message + ": no topology is named " + namedTopology);
     }
 
     public UnknownTopologyException(String message, Throwable throwable, String namedTopology) {
-        super(message + " due to being unable to locate a Topology named " + namedTopology,
+        super(message + ": no topology is named " + namedTopology,
                 throwable);
     }
 }

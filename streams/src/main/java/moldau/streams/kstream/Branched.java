@@ -19,7 +19,7 @@ public record Branched<K, V>(
     }
 
     public static <K, V> Branched<K, V> as(String name) {
-        Objects.requireNonNull(name, "name cannot be null");
+        Objects.requireNonNull(name, "name is null");
         return new Branched<>(name, null, null);
     }
 
@@ -34,19 +34,19 @@ public record Branched<K, V>(
 
     public static <K, V> Branched<K, V> withFunction(
             Function<? super KStream<K, V>, ? extends KStream<K, V>> chain, String name) {
-        Objects.requireNonNull(chain, "chain function cannot be null");
+        Objects.requireNonNull(chain, "chain function is null");
         return new Branched<>(name, chain, null);
     }
 
     public static <K, V> Branched<K, V> withConsumer(
             Consumer<? super KStream<K, V>> chain, String name) {
-        Objects.requireNonNull(chain, "chain consumer cannot be null");
+        Objects.requireNonNull(chain, "chain consumer is null");
         return new Branched<>(name, null, chain);
     }
 
     @Override
     public Branched<K, V> withName(String name) {
-        Objects.requireNonNull(name, "name cannot be null");
+        Objects.requireNonNull(name, "name is null");
         return new Branched<>(name, function, consumer);
     }
 }

@@ -2,6 +2,7 @@ package moldau.streams.kstream;
 
 import moldau.client.common.serialization.Serde;
 import moldau.streams.AutoOffsetReset;
+import moldau.streams.Topology;
 import moldau.streams.processor.TimestampExtractor;
 
 /// How a topic is read. What is null comes from the settings of the application.
@@ -53,5 +54,21 @@ public record Consumed<K, V>(
     public Consumed<K, V> withName(String processorName) {
         return new Consumed<>(
                 keySerde, valueSerde, timestampExtractor, resetPolicy, processorName);
+    }
+
+    @Deprecated
+    public static <K, V> Consumed<K, V> with(Serde<K> keySerde, Serde<V> valueSerde,
+            TimestampExtractor timestampExtractor, Topology.AutoOffsetReset resetPolicy) {
+        return with(keySerde, valueSerde, timestampExtractor, Topology.AutoOffsetReset.newer(resetPolicy));
+    }
+
+    @Deprecated
+    public static <K, V> Consumed<K, V> with(Topology.AutoOffsetReset resetPolicy) {
+        return with(Topology.AutoOffsetReset.newer(resetPolicy));
+    }
+
+    @Deprecated
+    public Consumed<K, V> withOffsetResetPolicy(Topology.AutoOffsetReset resetPolicy) {
+        return withOffsetResetPolicy(Topology.AutoOffsetReset.newer(resetPolicy));
     }
 }

@@ -4,14 +4,16 @@ import java.util.Map;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
 import moldau.client.common.serialization.Serde;
+import moldau.streams.StreamsConfig;
 
 /// The serde of the key in a windowed key, when a setting names it.
 final class InnerSerde {
     private InnerSerde() {
     }
 
-    /// The serde that the setting names, configured; null if it is not set.
-    static Serde<?> named(String setting, Map<String, ?> configs, boolean isKey) {
+    /// The serde that the setting names, or the older one for both directions, configured; null if none is set.
+    static Serde<?> named(String newer, Map<String, ?> configs, boolean isKey) {
+        String setting = configs.get(newer) != null ? newer : StreamsConfig.WINDOWED_INNER_CLASS_SERDE;
         Object value = configs.get(setting);
         if (value == null) {
             return null;
@@ -36,9 +38,8 @@ final class InnerSerde {
 
     static long windowSizeMs(Long given, Object configured) {
         if (given == null == (configured == null)) {
-            throw new IllegalArgumentException("Window size needs to be set either through the time"
-                    + " windowed deserializer constructor or the window.size.ms config but not"
-                    + " both");
+            throw new IllegalArgumentException("Give the size of the windows once: to the deserializer's constructor,"
+                    + " or as " + StreamsConfig.WINDOW_SIZE_MS_CONFIG + ".");
         }
         if (given != null) {
             return given;
@@ -46,7 +47,7 @@ final class InnerSerde {
         try {
             return Long.parseLong(configured.toString().trim());
         } catch (NumberFormatException _) {
-            throw new ConfigException("window.size.ms", configured, "milliseconds belong here");
+            throw new ConfigException(StreamsConfig.WINDOW_SIZE_MS_CONFIG, configured, "milliseconds belong here");
         }
     }
 }

@@ -7,7 +7,7 @@ import moldau.streams.state.KeyValueStore;
 public interface KGroupedStream<K, V> {
     /// Counts the records of each key.
     default KTable<K, Long> count() {
-        return count(Named.GENERATED, Materialized.with(null, null));
+        return count(Named.GENERATED);
     }
 
     default KTable<K, Long> count(Named named) {

@@ -375,6 +375,42 @@ public interface KStream<K, V> {
                     ? super GlobalValue, ? extends VOut> joiner,
             Named named);
 
+    /// The joiner is told the key of the stream's record only.
+    @Deprecated
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
+            GlobalKTable<GlobalKey, GlobalValue> globalTable,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner) {
+        return join(globalTable, mapper, Keyless.streamKeyJoiner(joiner), Named.GENERATED);
+    }
+
+    /// The joiner is told the key of the stream's record only.
+    @Deprecated
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
+            GlobalKTable<GlobalKey, GlobalValue> globalTable,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner, Named named) {
+        return join(globalTable, mapper, Keyless.streamKeyJoiner(joiner), named);
+    }
+
+    /// The joiner is told the key of the stream's record only.
+    @Deprecated
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
+            GlobalKTable<GlobalKey, GlobalValue> globalTable,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner) {
+        return leftJoin(globalTable, mapper, Keyless.streamKeyJoiner(joiner), Named.GENERATED);
+    }
+
+    /// The joiner is told the key of the stream's record only.
+    @Deprecated
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
+            GlobalKTable<GlobalKey, GlobalValue> globalTable,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner, Named named) {
+        return leftJoin(globalTable, mapper, Keyless.streamKeyJoiner(joiner), named);
+    }
+
     /// Hands the records to a processor, which may forward any others and use the named stores.
     default <KOut, VOut> KStream<KOut, VOut> process(
             ProcessorSupplier<? super K, ? super V, ? extends KOut,

@@ -67,13 +67,14 @@ public final class Materialized<K, V, S extends StateStore> {
 
     public static <K, V, S extends StateStore> Materialized<K, V, S> as(
             DslStoreSuppliers storeSuppliers) {
-        Objects.requireNonNull(storeSuppliers, "storeSuppliers can't be null");
+        Objects.requireNonNull(storeSuppliers, "storeSuppliers is null");
         return new Materialized<K, V, S>(null, null).withStoreType(storeSuppliers);
     }
 
     public static <K, V, S extends StateStore> Materialized<K, V, S> as(String storeName) {
-        Objects.requireNonNull(storeName, "storeName can't be null");
-        return new Materialized<>(Named.validate(storeName), null);
+        Objects.requireNonNull(storeName, "storeName is null");
+        Named.validate(storeName);
+        return new Materialized<>(storeName, null);
     }
 
     public static <K, V> Materialized<K, V, WindowStore<Bytes, byte[]>> as(
@@ -93,7 +94,7 @@ public final class Materialized<K, V, S extends StateStore> {
 
     private static <K, V, S extends StateStore> Materialized<K, V, S> supplied(
             StoreSupplier<S> supplier) {
-        Objects.requireNonNull(supplier, "supplier can't be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return new Materialized<>(supplier.name(), supplier);
     }
 
@@ -142,7 +143,7 @@ public final class Materialized<K, V, S extends StateStore> {
     public Materialized<K, V, S> withRetention(Duration retention)
             throws IllegalArgumentException {
         if (Millis.of(retention, "retention") < 0) {
-            throw new IllegalArgumentException("Retention must not be negative.");
+            throw new IllegalArgumentException("Results are kept for 0 ms or longer, not for " + retention);
         }
         this.retention = retention;
         return this;
@@ -150,10 +151,10 @@ public final class Materialized<K, V, S extends StateStore> {
 
     public Materialized<K, V, S> withStoreType(DslStoreSuppliers storeSuppliers)
             throws IllegalArgumentException {
-        Objects.requireNonNull(storeSuppliers, "store type can't be null");
+        Objects.requireNonNull(storeSuppliers, "store type is null");
         if (storeSupplier != null) {
             throw new IllegalArgumentException(
-                    "Cannot set store type when store supplier is pre-configured.");
+                    "Store " + storeName + " has a supplier, which decides its type. Give only one of the two.");
         }
         this.dslStoreSuppliers = storeSuppliers;
         return this;

@@ -9,21 +9,19 @@ final class Millis {
 
     static long of(Duration duration, String parameter) {
         if (duration == null) {
-            throw new IllegalArgumentException("Invalid value for parameter \"" + parameter
-                    + "\" (value was: null). It shouldn't be null.");
+            throw new IllegalArgumentException(parameter + " is null; a duration belongs there.");
         }
         try {
             return duration.toMillis();
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("Invalid value for parameter \"" + parameter
-                    + "\" (value was: " + duration + "). It doesn't fit into milliseconds.", e);
+            throw new IllegalArgumentException(parameter + " (" + duration + ") has more milliseconds than a long.", e);
         }
     }
 
     static long grace(Duration duration) {
         long graceMs = of(duration, "afterWindowEnd");
         if (graceMs < 0) {
-            throw new IllegalArgumentException("Grace period must not be negative.");
+            throw new IllegalArgumentException("Late records are taken for 0 ms or longer, not for " + duration);
         }
         return graceMs;
     }

@@ -19,8 +19,9 @@ public final class Named implements NamedOperation<Named> {
     }
 
     public static Named as(String name) {
-        Objects.requireNonNull(name, "name cannot be null");
-        return new Named(validate(name));
+        Objects.requireNonNull(name, "name is null");
+        validate(name);
+        return new Named(name);
     }
 
     @Override
@@ -34,27 +35,13 @@ public final class Named implements NamedOperation<Named> {
     }
 
     /// Refuses what could not be part of a topic's name; null means that there is none.
-    static String validate(String name) {
-        if (name == null) {
-            return null;
+    static void validate(String name) {
+        if (name == null) return;
+        if (name.isEmpty() || name.equals(".") || name.equals("..") || name.length() > CHARACTERS_MAX
+                || !name.chars().allMatch(c -> legal((char) c))) {
+            throw new TopologyException("'" + name + "' cannot become part of a topic's name. Use 1 to "
+                    + CHARACTERS_MAX + " of a-z, A-Z, 0-9, '.', '_' and '-', and neither '.' nor '..' alone.");
         }
-        if (name.isEmpty()) {
-            throw new TopologyException("Name is illegal, it can't be empty");
-        }
-        if (name.equals(".") || name.equals("..")) {
-            throw new TopologyException("Name cannot be \".\" or \"..\"");
-        }
-        if (name.length() > CHARACTERS_MAX) {
-            throw new TopologyException("Name is illegal, it has " + name.length()
-                    + " characters and may have " + CHARACTERS_MAX + ": " + name);
-        }
-        for (int i = 0; i < name.length(); i++) {
-            if (!legal(name.charAt(i))) {
-                throw new TopologyException("Name \"" + name + "\" is illegal, it contains a"
-                        + " character other than ASCII alphanumerics, '.', '_' and '-'");
-            }
-        }
-        return name;
     }
 
     private static boolean legal(char c) {

@@ -22,14 +22,14 @@ public final class Printed<K, V> implements NamedOperation<Printed<K, V>> {
 
     /// Prints to a file, which is emptied first.
     public static <K, V> Printed<K, V> toFile(String filePath) {
-        Objects.requireNonNull(filePath, "filePath can't be null");
+        Objects.requireNonNull(filePath, "filePath is null");
         if (filePath.isBlank()) {
-            throw new TopologyException("filePath can't be an empty string");
+            throw new TopologyException("Name the file that records are printed to.");
         }
         try {
             return new Printed<>(Files.newOutputStream(Path.of(filePath)));
         } catch (IOException e) {
-            throw new TopologyException("Unable to write stream to file at [" + filePath + "] "
+            throw new TopologyException("Records cannot be printed to " + filePath + ": "
                     + e.getMessage());
         }
     }
@@ -40,14 +40,14 @@ public final class Printed<K, V> implements NamedOperation<Printed<K, V>> {
 
     /// What stands before each record; without it the name of the stream's processor.
     public Printed<K, V> withLabel(String label) {
-        this.label = Objects.requireNonNull(label, "label can't be null");
+        this.label = Objects.requireNonNull(label, "label is null");
         return this;
     }
 
     /// What is printed of each record.
     public Printed<K, V> withKeyValueMapper(
             KeyValueMapper<? super K, ? super V, String> mapper) {
-        this.mapper = Objects.requireNonNull(mapper, "mapper can't be null");
+        this.mapper = Objects.requireNonNull(mapper, "mapper is null");
         return this;
     }
 

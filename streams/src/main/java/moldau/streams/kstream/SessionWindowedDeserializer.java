@@ -44,11 +44,11 @@ public final class SessionWindowedDeserializer<T> implements Deserializer<Window
 
     @Override
     public Windowed<T> deserialize(String topic, Headers headers, byte[] data) {
+        Objects.requireNonNull(inner, "This deserializer has no deserializer for the key in the"
+                + " session: pass one to its constructor, or configure it");
         if (data == null || data.length == 0) {
             return null;
         }
-        Objects.requireNonNull(inner, "This deserializer has no deserializer for the key in the"
-                + " session: pass one to its constructor, or configure it");
         int keyLength = data.length - 2 * Long.BYTES;
         if (keyLength < 0) {
             throw new SerializationException("A key with a session has at least 16 bytes, but this"
@@ -61,6 +61,11 @@ public final class SessionWindowedDeserializer<T> implements Deserializer<Window
         long end = buffer.getLong(keyLength);
         long start = buffer.getLong(keyLength + Long.BYTES);
         return new Windowed<>(key, new SessionWindow(start, end));
+    }
+
+    /// Of the key in the window; null until one is given or configured.
+    Deserializer<T> innerDeserializer() {
+        return inner;
     }
 
     @Override

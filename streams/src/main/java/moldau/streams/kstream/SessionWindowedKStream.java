@@ -7,7 +7,7 @@ import moldau.streams.state.SessionStore;
 public interface SessionWindowedKStream<K, V> {
     /// Counts the records of each key and session.
     default KTable<Windowed<K>, Long> count() {
-        return count(Named.GENERATED, Materialized.with(null, null));
+        return count(Named.GENERATED);
     }
 
     default KTable<Windowed<K>, Long> count(Named named) {

@@ -22,9 +22,7 @@ public final class SessionWindows {
     public static SessionWindows ofInactivityGapAndGrace(
             Duration inactivityGap, Duration afterWindowEnd) {
         long gapMs = Millis.of(inactivityGap, "inactivityGap");
-        if (gapMs <= 0) {
-            throw new IllegalArgumentException("Gap time cannot be zero or negative.");
-        }
+        if (gapMs < 0) throw new IllegalArgumentException("A gap between sessions is 0 ms or more, not " + gapMs + ".");
         return new SessionWindows(gapMs, Millis.grace(afterWindowEnd));
     }
 

@@ -25,7 +25,7 @@ public final class SlidingWindows {
             throws IllegalArgumentException {
         long differenceMs = Millis.of(timeDifference, "timeDifference");
         if (differenceMs < 0) {
-            throw new IllegalArgumentException("Window time difference must not be negative.");
+            throw new IllegalArgumentException("Records of a window are 0 ms or more apart, not " + timeDifference);
         }
         return new SlidingWindows(differenceMs, Millis.grace(grace));
     }

@@ -8,13 +8,14 @@ import moldau.client.common.errors.SerializationException;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
+import moldau.streams.StreamsConfig;
 import moldau.streams.kstream.internals.TimeWindow;
 
 /// Reads what [TimeWindowedSerializer] writes. The end of a window is not stored, so that its size
 /// has to be known.
 public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
     /// Setting with the size of the windows, for a deserializer made without it.
-    public static final String WINDOW_SIZE_MS_CONFIG = "window.size.ms";
+    public static final String WINDOW_SIZE_MS_CONFIG = StreamsConfig.WINDOW_SIZE_MS_CONFIG;
     /// Setting that names the serde of the key, for a deserializer made without one.
     public static final String WINDOWED_INNER_DESERIALIZER_CLASS =
             "windowed.inner.deserializer.class";
@@ -55,11 +56,11 @@ public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<
 
     @Override
     public Windowed<T> deserialize(String topic, Headers headers, byte[] data) {
+        Objects.requireNonNull(inner, "This deserializer has no deserializer for the key in the"
+                + " window: pass one to its constructor, or configure it");
         if (data == null || data.length == 0) {
             return null;
         }
-        Objects.requireNonNull(inner, "This deserializer has no deserializer for the key in the"
-                + " window: pass one to its constructor, or configure it");
         Objects.requireNonNull(windowSize, "This deserializer does not know the size of the"
                 + " windows: pass it to its constructor, or set " + WINDOW_SIZE_MS_CONFIG);
         // Changelogs of window stores have an i32 after the start.
@@ -78,6 +79,11 @@ public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<
     /// Whether the keys come from the changelog of a window store instead of an output topic.
     public void setIsChangelogTopic(boolean isChangelogTopic) {
         this.isChangelogTopic = isChangelogTopic;
+    }
+
+    /// Of the key in the window; null until one is given or configured.
+    Deserializer<T> innerDeserializer() {
+        return inner;
     }
 
     @Override

@@ -7,7 +7,7 @@ import moldau.streams.state.WindowStore;
 public interface TimeWindowedKStream<K, V> {
     /// Counts the records of each key and window.
     default KTable<Windowed<K>, Long> count() {
-        return count(Named.GENERATED, Materialized.with(null, null));
+        return count(Named.GENERATED);
     }
 
     default KTable<Windowed<K>, Long> count(Named named) {

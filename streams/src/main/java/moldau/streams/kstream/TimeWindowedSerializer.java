@@ -63,6 +63,11 @@ public final class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
                 ? inner.serialize(topic, data.key()) : inner.serialize(topic, headers, data.key());
     }
 
+    /// Of the key in the window; null until one is given or configured.
+    Serializer<T> innerSerializer() {
+        return inner;
+    }
+
     @Override
     public void close() {
         if (inner != null) {

@@ -29,7 +29,7 @@ public final class TimeWindows extends Windows<TimeWindow> {
             throws IllegalArgumentException {
         long sizeMs = Millis.of(size, "size");
         if (sizeMs <= 0) {
-            throw new IllegalArgumentException("Window size (sizeMs) must be larger than zero.");
+            throw new IllegalArgumentException("A window lasts 1 ms or longer, not " + size);
         }
         return new TimeWindows(sizeMs, sizeMs, Millis.grace(afterWindowEnd));
     }
@@ -38,9 +38,8 @@ public final class TimeWindows extends Windows<TimeWindow> {
     public TimeWindows advanceBy(Duration advance) {
         long ms = Millis.of(advance, "advance");
         if (ms <= 0 || ms > sizeMs) {
-            throw new IllegalArgumentException("Window advancement interval should be more than"
-                    + " zero and less than window duration which is " + sizeMs
-                    + " ms, but given advancement interval is: " + ms + " ms");
+            throw new IllegalArgumentException("Windows of " + sizeMs + " ms begin every 1 to " + sizeMs
+                    + " ms, not every " + ms + " ms.");
         }
         return new TimeWindows(sizeMs, ms, graceMs);
     }
@@ -53,8 +52,8 @@ public final class TimeWindows extends Windows<TimeWindow> {
     @Override
     public Map<Long, TimeWindow> windowsFor(long timestamp) {
         Map<Long, TimeWindow> windows = new LinkedHashMap<>();
-        for (long start = firstStart(timestamp); start <= timestamp; start += advanceMs) {
-            windows.put(start, new TimeWindow(start, start + sizeMs));
+        for (long start = firstStart(timestamp); start >= 0 && start <= timestamp; start += advanceMs) {
+            windows.put(start, TimeWindow.ofSize(start, sizeMs));
         }
         return windows;
     }

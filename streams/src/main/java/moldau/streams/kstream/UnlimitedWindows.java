@@ -21,12 +21,11 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
     /// The window that begins at this moment.
     public UnlimitedWindows startOn(Instant start) throws IllegalArgumentException {
         if (start == null) {
-            throw new IllegalArgumentException("Invalid value for parameter \"start\" (value was:"
-                    + " null). It shouldn't be null.");
+            throw new IllegalArgumentException("start is null; a moment belongs there.");
         }
         long ms = start.toEpochMilli();
         if (ms < 0) {
-            throw new IllegalArgumentException("Window start time (startMs) cannot be negative.");
+            throw new IllegalArgumentException("A window begins in 1970 or later, not at " + start);
         }
         return new UnlimitedWindows(ms);
     }

@@ -11,11 +11,11 @@ public abstract class Window {
     /// @param endMs not before `startMs`
     public Window(long startMs, long endMs) {
         if (startMs < 0) {
-            throw new IllegalArgumentException("Window startMs time cannot be negative.");
+            throw new IllegalArgumentException("A window begins at 0 or later, not at " + startMs);
         }
         if (endMs < startMs) {
             throw new IllegalArgumentException(
-                    "Window endMs time cannot be smaller than window startMs time.");
+                    "A window that begins at " + startMs + " cannot end at " + endMs);
         }
         this.startMs = startMs;
         this.endMs = endMs;

@@ -44,7 +44,7 @@ public class To {
     /// Not meant for hashing, as in Kafka.
     @Override
     public int hashCode() {
-        throw new UnsupportedOperationException("To is unsafe for use in Hash collections");
+        throw new UnsupportedOperationException("A To is no key of a map or set.");
     }
 
     @Override

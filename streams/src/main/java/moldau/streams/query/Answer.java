@@ -62,14 +62,14 @@ final class Answer<R> implements QueryResult<R> {
     private void requireFailure() {
         if (reason == null) {
             throw new IllegalArgumentException(
-                    "Cannot get failure reason because this query did not fail.");
+                    "The query has a result, and so no failure. Ask isFailure() first.");
         }
     }
 
     @Override
     public R getResult() {
         if (reason != null) {
-            throw new IllegalArgumentException("Cannot get result for failed query. Failure is "
+            throw new IllegalArgumentException("The query has no result; ask isSuccess() first. It failed with "
                     + reason.name() + ": " + message);
         }
         return result;

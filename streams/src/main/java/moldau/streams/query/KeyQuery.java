@@ -8,7 +8,7 @@ public final class KeyQuery<K, V> implements Query<V> {
     private final boolean skipCache;
 
     private KeyQuery(K key, boolean skipCache) {
-        this.key = Objects.requireNonNull(key, "key cannot be null.");
+        this.key = Objects.requireNonNull(key, "key is null");
         this.skipCache = skipCache;
     }
 

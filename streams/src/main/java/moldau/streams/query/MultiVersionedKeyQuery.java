@@ -14,7 +14,7 @@ public final class MultiVersionedKeyQuery<K, V> implements Query<VersionedRecord
 
     private MultiVersionedKeyQuery(
             K key, Optional<Instant> fromTime, Optional<Instant> toTime, ResultOrder order) {
-        this.key = Objects.requireNonNull(key, "key cannot be null.");
+        this.key = Objects.requireNonNull(key, "key is null");
         this.fromTime = fromTime;
         this.toTime = toTime;
         this.order = order;

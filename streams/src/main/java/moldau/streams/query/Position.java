@@ -20,6 +20,7 @@ public class Position {
 
     public static Position fromMap(Map<String, ? extends Map<Integer, Long>> map) {
         Position position = emptyPosition();
+        if (map == null) return position;
         map.forEach((topic, offsets) ->
                 position.topics.put(topic, new ConcurrentHashMap<>(offsets)));
         return position;
@@ -76,6 +77,6 @@ public class Position {
     @Override
     public int hashCode() {
         throw new UnsupportedOperationException(
-                "This mutable object is not suitable as a hash key");
+                "A position changes, so that it is no key of a map or set.");
     }
 }

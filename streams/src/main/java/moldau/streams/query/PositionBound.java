@@ -40,6 +40,6 @@ public class PositionBound {
     @Override
     public int hashCode() {
         throw new UnsupportedOperationException(
-                "This mutable object is not suitable as a hash key");
+                "A position changes, so that it is no key of a map or set.");
     }
 }

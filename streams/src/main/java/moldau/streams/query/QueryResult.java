@@ -14,17 +14,16 @@ public interface QueryResult<R> {
     }
 
     static <R> QueryResult<R> forUnknownQueryType(Query<R> query, StateStore store) {
-        return forFailure(FailureReason.UNKNOWN_QUERY_TYPE, "This store (" + store.getClass()
-                + ") doesn't know how to execute the given query (" + query + ")."
-                + " Contact the store maintainer if you need support for a new query type.");
+        return forFailure(FailureReason.UNKNOWN_QUERY_TYPE, store.getClass().getName() + " answers no "
+                + query.getClass().getName() + ". Ask it a query that is meant for its kind of store.");
     }
 
     /// @param partition null if the store has none
     static <R> QueryResult<R> notUpToBound(
             Position currentPosition, PositionBound positionBound, Integer partition) {
         String where = partition == null ? "The store" : "For store partition " + partition + ",";
-        return forFailure(FailureReason.NOT_UP_TO_BOUND, where + " the current position "
-                + currentPosition + " is not yet up to the bound " + positionBound);
+        return forFailure(FailureReason.NOT_UP_TO_BOUND, where + " the store has come to "
+                + currentPosition + ", and the query wants " + positionBound + ". Ask again later.");
     }
 
     void addExecutionInfo(String message);

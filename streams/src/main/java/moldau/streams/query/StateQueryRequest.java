@@ -79,7 +79,7 @@ public class StateQueryRequest<R> {
     public Set<Integer> getPartitions() {
         if (partitions == null) {
             throw new IllegalStateException(
-                    "Cannot list partitions of an 'all partitions' request");
+                    "The request is for all partitions and names none. Ask isAllPartitions() first.");
         }
         return partitions;
     }

@@ -30,7 +30,7 @@ public class StateQueryResult<R> {
                 .toList();
         if (nonempty.size() > 1) {
             throw new IllegalArgumentException(
-                    "The query did not return exactly one partition result: " + partitionResults);
+                    "Several partitions have answered; use getPartitionResults(): " + partitionResults);
         }
         return nonempty.isEmpty() ? null : nonempty.getFirst();
     }

@@ -9,7 +9,7 @@ public final class TimestampedKeyQuery<K, V> implements Query<ValueAndTimestamp<
     private final boolean skipCache;
 
     private TimestampedKeyQuery(K key, boolean skipCache) {
-        this.key = Objects.requireNonNull(key, "key cannot be null.");
+        this.key = Objects.requireNonNull(key, "key is null");
         this.skipCache = skipCache;
     }
 

@@ -9,7 +9,7 @@ public final class TimestampedKeyWithHeadersQuery<K, V> implements Query<ReadOnl
     private final boolean skipCache;
 
     private TimestampedKeyWithHeadersQuery(K key, boolean skipCache) {
-        this.key = Objects.requireNonNull(key, "key cannot be null.");
+        this.key = Objects.requireNonNull(key, "key is null");
         this.skipCache = skipCache;
     }
 

@@ -11,7 +11,7 @@ public final class VersionedKeyQuery<K, V> implements Query<VersionedRecord<V>> 
     private final Optional<Instant> asOf;
 
     private VersionedKeyQuery(K key, Optional<Instant> asOf) {
-        this.key = Objects.requireNonNull(key, "key cannot be null.");
+        this.key = Objects.requireNonNull(key, "key is null");
         this.asOf = asOf;
     }
 
@@ -20,7 +20,8 @@ public final class VersionedKeyQuery<K, V> implements Query<VersionedRecord<V>> 
     }
 
     public VersionedKeyQuery<K, V> asOf(Instant asOfTimestamp) {
-        return new VersionedKeyQuery<>(key, Optional.ofNullable(asOfTimestamp));
+        return new VersionedKeyQuery<>(key,
+                Optional.of(Objects.requireNonNull(asOfTimestamp, "asOfTimestamp is null")));
     }
 
     public K key() {

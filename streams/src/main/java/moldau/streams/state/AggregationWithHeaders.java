@@ -2,7 +2,6 @@ package moldau.streams.state;
 
 import java.util.Objects;
 import moldau.client.common.header.Headers;
-import moldau.client.common.header.internals.RecordHeaders;
 
 /// A session's aggregate and the headers it came with.
 public final class AggregationWithHeaders<AGG> {
@@ -11,7 +10,7 @@ public final class AggregationWithHeaders<AGG> {
 
     private AggregationWithHeaders(AGG aggregation, Headers headers) {
         this.aggregation = aggregation;
-        this.headers = headers == null ? new RecordHeaders() : headers;
+        this.headers = Objects.requireNonNull(headers, "headers is null");
     }
 
     /// @return null if the aggregate is null

@@ -8,7 +8,7 @@ final class Millis {
     private Millis() {}
 
     static long of(Instant moment, String parameter) {
-        if (moment == null) throw new IllegalArgumentException(parameter + " cannot be null.");
+        if (moment == null) throw new IllegalArgumentException(parameter + " is null");
         try {
             return moment.toEpochMilli();
         } catch (ArithmeticException tooFar) {
@@ -18,7 +18,7 @@ final class Millis {
     }
 
     static long of(Duration duration, String parameter) {
-        if (duration == null) throw new IllegalArgumentException(parameter + " cannot be null.");
+        if (duration == null) throw new IllegalArgumentException(parameter + " is null");
         try {
             return duration.toMillis();
         } catch (ArithmeticException tooLong) {

@@ -10,78 +10,111 @@ import moldau.streams.state.internals.StateStoreProvider;
 
 /// The kinds of stores that can be read from outside.
 public final class QueryableStoreTypes {
-    private QueryableStoreTypes() {}
+    public QueryableStoreTypes() {}
 
-    /// @param create makes the view of all partitions
-    private record Type<T>(Predicate<StateStore> kind, View<T> view)
-            implements QueryableStoreType<T> {
+    /// A kind of stores, and how all partitions of one are read together.
+    private static class Kind<T> implements QueryableStoreType<T> {
+        private final Predicate<StateStore> accepted;
+        private final View<T> view;
+        private final Elements elements;
+
+        Kind(Predicate<StateStore> accepted, View<T> view, Elements elements) {
+            this.accepted = accepted;
+            this.view = view;
+            this.elements = elements;
+        }
+
         @Override
         public boolean accepts(StateStore stateStore) {
-            return kind.test(stateStore);
+            return accepted.test(stateStore);
         }
 
         @Override
         public T create(StateStoreProvider storeProvider, String storeName) {
-            return view.of(storeProvider, storeName, this);
+            return view.of(storeProvider, storeName, this, elements);
         }
     }
 
     private interface View<T> {
-        T of(StateStoreProvider provider, String name, QueryableStoreType<?> type);
+        T of(StateStoreProvider provider, String name, QueryableStoreType<?> type, Elements elements);
+    }
+
+    public static final class KeyValueStoreType<K, V> extends Kind<ReadOnlyKeyValueStore<K, V>> {
+        private KeyValueStoreType() {
+            super(ReadOnlyKeyValueStore.class::isInstance,
+                    KeyValuesView::new, Elements.VALUES);
+        }
+    }
+
+    public static final class TimestampedKeyValueStoreType<K,
+            V> extends Kind<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> {
+        private TimestampedKeyValueStoreType() {
+            super(store -> store instanceof TimestampedKeyValueStore
+                    || store instanceof TimestampedKeyValueStoreWithHeaders,
+                    KeyValuesView::new, Elements.TIMESTAMPED);
+        }
+    }
+
+    public static final class WindowStoreType<K, V> extends Kind<ReadOnlyWindowStore<K, V>> {
+        private WindowStoreType() {
+            super(ReadOnlyWindowStore.class::isInstance,
+                    WindowsView::new, Elements.VALUES);
+        }
+    }
+
+    public static final class TimestampedWindowStoreType<K,
+            V> extends Kind<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> {
+        private TimestampedWindowStoreType() {
+            super(store -> store instanceof TimestampedWindowStore
+                    || store instanceof TimestampedWindowStoreWithHeaders,
+                    WindowsView::new, Elements.TIMESTAMPED);
+        }
+    }
+
+    public static final class SessionStoreType<K, V> extends Kind<ReadOnlySessionStore<K, V>> {
+        private SessionStoreType() {
+            super(ReadOnlySessionStore.class::isInstance,
+                    SessionsView::new, Elements.VALUES);
+        }
     }
 
     /// Values of key-value stores, also of those that keep timestamps and headers.
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, V>> keyValueStore() {
-        return new Type<>(ReadOnlyKeyValueStore.class::isInstance,
-                (provider, name, type) ->
-                        new KeyValuesView<>(provider, name, type, Elements.VALUES));
+        return new KeyValueStoreType<>();
     }
 
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>>
             timestampedKeyValueStore() {
-        return new Type<>(store -> store instanceof TimestampedKeyValueStore
-                || store instanceof TimestampedKeyValueStoreWithHeaders,
-                (provider, name, type) ->
-                        new KeyValuesView<>(provider, name, type, Elements.TIMESTAMPED));
+        return new TimestampedKeyValueStoreType<>();
     }
 
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>>>
             timestampedKeyValueStoreWithHeaders() {
-        return new Type<>(TimestampedKeyValueStoreWithHeaders.class::isInstance,
-                (provider, name, type) ->
-                        new KeyValuesView<>(provider, name, type, Elements.WHOLE));
+        return new Kind<>(TimestampedKeyValueStoreWithHeaders.class::isInstance, KeyValuesView::new, Elements.WHOLE);
     }
 
     /// Values of window stores, also of those that keep timestamps and headers.
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, V>> windowStore() {
-        return new Type<>(ReadOnlyWindowStore.class::isInstance,
-                (provider, name, type) -> new WindowsView<>(provider, name, type, Elements.VALUES));
+        return new WindowStoreType<>();
     }
 
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>>
             timestampedWindowStore() {
-        return new Type<>(store -> store instanceof TimestampedWindowStore
-                || store instanceof TimestampedWindowStoreWithHeaders,
-                (provider, name, type) ->
-                        new WindowsView<>(provider, name, type, Elements.TIMESTAMPED));
+        return new TimestampedWindowStoreType<>();
     }
 
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, ValueTimestampHeaders<V>>>
             timestampedWindowStoreWithHeaders() {
-        return new Type<>(TimestampedWindowStoreWithHeaders.class::isInstance,
-                (provider, name, type) -> new WindowsView<>(provider, name, type, Elements.WHOLE));
+        return new Kind<>(TimestampedWindowStoreWithHeaders.class::isInstance, WindowsView::new, Elements.WHOLE);
     }
 
     /// Aggregates of session stores, also of those that keep headers.
     public static <K, V> QueryableStoreType<ReadOnlySessionStore<K, V>> sessionStore() {
-        return new Type<>(ReadOnlySessionStore.class::isInstance,
-                (provider, name, type) ->
-                        new SessionsView<>(provider, name, type, Elements.VALUES));
+        return new SessionStoreType<>();
     }
 
     public static <K, V> QueryableStoreType<ReadOnlySessionStore<K, AggregationWithHeaders<V>>>
             sessionStoreWithHeaders() {
-        return new Type<>(SessionStoreWithHeaders.class::isInstance,
-                (provider, name, type) -> new SessionsView<>(provider, name, type, Elements.WHOLE));
+        return new Kind<>(SessionStoreWithHeaders.class::isInstance, SessionsView::new, Elements.WHOLE);
     }
 }

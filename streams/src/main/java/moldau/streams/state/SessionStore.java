@@ -10,7 +10,7 @@ public interface SessionStore<K, AGG> extends StateStore, ReadOnlySessionStore<K
     default KeyValueIterator<Windowed<K>, AGG> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
         throw new UnsupportedOperationException(
-                "This API is not supported by this implementation of SessionStore.");
+                getClass().getName() + " does not find sessions by their ends alone.");
     }
 
     @Override

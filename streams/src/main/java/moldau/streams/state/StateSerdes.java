@@ -2,10 +2,12 @@ package moldau.streams.state;
 
 import java.util.Objects;
 import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.errors.StreamsException;
 
 /// The serdes of a store, with the topic they are told.
 public final class StateSerdes<K, V> {
@@ -17,14 +19,16 @@ public final class StateSerdes<K, V> {
     private final Serde<V> valueSerde;
 
     public StateSerdes(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        this.topic = Objects.requireNonNull(topic, "topic cannot be null");
-        this.keySerde = Objects.requireNonNull(keySerde, "key serde cannot be null");
-        this.valueSerde = Objects.requireNonNull(valueSerde, "value serde cannot be null");
+        this.topic = Objects.requireNonNull(topic, "topic is null");
+        this.keySerde = Objects.requireNonNull(keySerde, "key serde is null");
+        this.valueSerde = Objects.requireNonNull(valueSerde, "value serde is null");
     }
 
     /// For types that have a serde of their own in [Serdes].
     public static <K, V> StateSerdes<K, V> withBuiltinTypes(
             String topic, Class<K> keyClass, Class<V> valueClass) {
+        Objects.requireNonNull(keyClass, "keyClass is null");
+        Objects.requireNonNull(valueClass, "valueClass is null");
         return new StateSerdes<>(topic, Serdes.serdeFrom(keyClass), Serdes.serdeFrom(valueClass));
     }
 
@@ -57,7 +61,7 @@ public final class StateSerdes<K, V> {
     }
 
     public K keyFrom(byte[] rawKey) {
-        return keySerde.deserializer().deserialize(topic, rawKey);
+        return keyFrom(rawKey, new RecordHeaders());
     }
 
     public K keyFrom(byte[] rawKey, Headers headers) {
@@ -65,7 +69,7 @@ public final class StateSerdes<K, V> {
     }
 
     public V valueFrom(byte[] rawValue) {
-        return valueSerde.deserializer().deserialize(topic, rawValue);
+        return valueFrom(rawValue, new RecordHeaders());
     }
 
     public V valueFrom(byte[] rawValue, Headers headers) {
@@ -73,18 +77,28 @@ public final class StateSerdes<K, V> {
     }
 
     public byte[] rawKey(K key) {
-        return keySerde.serializer().serialize(topic, key);
+        return rawKey(key, new RecordHeaders());
     }
 
     public byte[] rawKey(K key, Headers headers) {
-        return keySerde.serializer().serialize(topic, headers, key);
+        return raw(keySerde.serializer(), "key", key, headers);
     }
 
     public byte[] rawValue(V value) {
-        return valueSerde.serializer().serialize(topic, value);
+        return rawValue(value, new RecordHeaders());
     }
 
     public byte[] rawValue(V value, Headers headers) {
-        return valueSerde.serializer().serialize(topic, headers, value);
+        return raw(valueSerde.serializer(), "value", value, headers);
+    }
+
+    private <T> byte[] raw(Serializer<T> serializer, String part, T data, Headers headers) {
+        try {
+            return serializer.serialize(topic, headers, data);
+        } catch (ClassCastException wrongType) {
+            throw new StreamsException(serializer.getClass().getName() + " cannot write a " + part + " of type "
+                    + (data == null ? "null" : data.getClass().getName()) + " for " + topic
+                    + ". Give the store serdes that fit, or change the default ones.", wrongType);
+        }
     }
 }

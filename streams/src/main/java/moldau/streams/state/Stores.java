@@ -16,7 +16,7 @@ import moldau.streams.engine.store.ValueLayout;
 ///         Stores.inMemoryKeyValueStore("counts"), Serdes.String(), Serdes.Long());
 /// ```
 public final class Stores {
-    private Stores() {}
+    public Stores() {}
 
     /// On disk.
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
@@ -48,10 +48,10 @@ public final class Stores {
         long historyMs = Millis.of(historyRetention, "historyRetention");
         long segmentMs = Millis.of(segmentInterval, "segmentInterval");
         if (historyMs < 0) {
-            throw new IllegalArgumentException("historyRetention cannot be negative");
+            throw new IllegalArgumentException("Versions are kept for 0 ms or longer, not for " + historyRetention);
         }
         if (segmentMs < 1) {
-            throw new IllegalArgumentException("segmentInterval cannot be zero or negative");
+            throw new IllegalArgumentException("A segment covers 1 ms or more, not " + segmentInterval);
         }
         return new Supplied.Versions(checked(name), historyMs, segmentMs);
     }
@@ -72,7 +72,7 @@ public final class Stores {
     /// In memory, with at most so many entries: the least recently used go.
     public static KeyValueBytesStoreSupplier lruMap(String name, int maxCacheSize) {
         if (maxCacheSize < 0) {
-            throw new IllegalArgumentException("maxCacheSize cannot be negative");
+            throw new IllegalArgumentException("A store has room for 0 entries or more, not " + maxCacheSize);
         }
         return new Supplied.Lately(checked(name), maxCacheSize);
     }
@@ -116,13 +116,12 @@ public final class Stores {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         long sizeMs = Millis.of(windowSize, "windowSize");
         if (retentionMs < 0) {
-            throw new IllegalArgumentException("retentionPeriod cannot be negative");
+            throw new IllegalArgumentException("Entries are kept for 0 ms or longer, not for " + retentionMs + " ms.");
         }
-        if (sizeMs < 0) throw new IllegalArgumentException("windowSize cannot be negative");
+        if (sizeMs < 0) throw new IllegalArgumentException("A window lasts 0 ms or longer, not " + sizeMs);
         if (sizeMs > retentionMs) {
-            throw new IllegalArgumentException("The retention period of the window store " + name
-                    + " must be no smaller than its window size. Got size=[" + sizeMs
-                    + "], retention=[" + retentionMs + "]");
+            throw new IllegalArgumentException("Store " + name + " would drop windows of " + sizeMs + " ms after "
+                    + retentionMs + " ms, before they end. Lengthen its retention.");
         }
         return new Supplied.Windows(checked(name), place, layout, retentionMs, sizeMs,
                 retainDuplicates, Order.BY_KEY).marked();
@@ -150,73 +149,73 @@ public final class Stores {
             String name, Duration retentionPeriod, Place place, ValueLayout layout) {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         if (retentionMs < 0) {
-            throw new IllegalArgumentException("retentionPeriod cannot be negative");
+            throw new IllegalArgumentException("Entries are kept for 0 ms or longer, not for " + retentionMs + " ms.");
         }
         return new Supplied.Sessions(
                 checked(name), place, layout, retentionMs, Order.BY_KEY).marked();
     }
 
     private static String checked(String name) {
-        return Objects.requireNonNull(name, "name cannot be null");
+        return Objects.requireNonNull(name, "name is null");
     }
 
     /// @param keySerde null for the application's
     /// @param valueSerde null for the application's
     public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValueStoreBuilder(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.keyValues(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<TimestampedKeyValueStore<K, V>>
             timestampedKeyValueStoreBuilder(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.timestampedKeyValues(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<TimestampedKeyValueStoreWithHeaders<K, V>>
             timestampedKeyValueStoreWithHeadersBuilder(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.keyValuesWithHeaders(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versionedKeyValueStoreBuilder(
             VersionedBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.versions(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<WindowStore<K, V>> windowStoreBuilder(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.windows(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindowStoreBuilder(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.timestampedWindows(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>>
             timestampedWindowStoreWithHeadersBuilder(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.windowsWithHeaders(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessionStoreBuilder(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.sessions(supplier, keySerde, valueSerde);
     }
 
     public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>>
             sessionStoreWithHeadersBuilder(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Objects.requireNonNull(supplier, "supplier is null");
         return Builders.sessionsWithHeaders(supplier, keySerde, valueSerde);
     }
 }

@@ -19,7 +19,7 @@ public final class VersionedRecord<V> {
     }
 
     private VersionedRecord(V value, long timestamp, Optional<Long> validTo) {
-        this.value = Objects.requireNonNull(value, "value cannot be null.");
+        this.value = Objects.requireNonNull(value, "value is null");
         this.timestamp = timestamp;
         this.validTo = validTo;
     }

@@ -3,6 +3,8 @@ package moldau.client.common.config;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import moldau.client.common.KafkaException;
+import moldau.client.common.config.ConfigDef;
+import moldau.client.common.config.ConfigException;
 
 /// A class that a program names in its own settings: a serde, a handler. Only clients and streams
 /// come here, which run inside of that program; a broker never runs what a setting names.
@@ -37,7 +39,7 @@ public final class NamedClass {
     /// change.
     public static Class<?> find(String name) {
         String given = name.trim();
-        String ours = given.replace(APACHE + "common.", COMMON + ".")
+        String ours = given.replace(APACHE + "common.", COMMON + ".").replace(APACHE + "streams.", "moldau.streams.")
                 .replace(APACHE + "clients.", COMMON.substring(0, COMMON.lastIndexOf('.') + 1));
         Class<?> found = ours.equals(given) ? null : loaded(ours, NamedClass.class.getClassLoader());
         if (found != null) return found;
@@ -47,7 +49,7 @@ public final class NamedClass {
 
     private static Class<?> loaded(String name, ClassLoader loader) {
         try {
-            return Class.forName(name, true, loader);
+            return Class.forName(name, false, loader);
         } catch (ClassNotFoundException _) {
             return null;
         }

@@ -29,8 +29,8 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
     @Override
     public BranchedKStream<K, V> branch(
             Predicate<? super K, ? super V> predicate, Branched<K, V> branched) {
-        Objects.requireNonNull(predicate, "predicate can't be null");
-        Objects.requireNonNull(branched, "branched can't be null");
+        Objects.requireNonNull(predicate, "predicate is null");
+        Objects.requireNonNull(branched, "branched is null");
         predicates.add(predicate);
         add(branched, predicates.size());
         return this;
@@ -38,7 +38,7 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
 
     @Override
     public Map<String, KStream<K, V>> defaultBranch(Branched<K, V> branched) {
-        Objects.requireNonNull(branched, "branched can't be null");
+        Objects.requireNonNull(branched, "branched is null");
         add(branched, 0);
         return streams;
     }

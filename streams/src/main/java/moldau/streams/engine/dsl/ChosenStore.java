@@ -18,6 +18,7 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     private final String name;
     private final Kind kind;
     private final boolean isVersioned;
+    private final long historyMs;
     private boolean caching;
     private boolean logging;
     private Map<String, String> topicConfig;
@@ -28,6 +29,8 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
         this.name = name;
         this.kind = kind;
         this.isVersioned = asked.storeSupplier() instanceof VersionedBytesStoreSupplier;
+        this.historyMs = asked.storeSupplier() instanceof VersionedBytesStoreSupplier versioned
+                ? versioned.historyRetentionMs() : 0;
         this.caching = caches && !isVersioned && asked.cachingEnabled();
         this.logging = asked.loggingEnabled();
         this.topicConfig = Map.copyOf(asked.topicConfig());
@@ -36,6 +39,11 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     /// Whether rows are kept with their history.
     boolean isVersioned() {
         return isVersioned;
+    }
+
+    /// How long versions are kept.
+    long historyMs() {
+        return historyMs;
     }
 
     @Override

@@ -117,9 +117,8 @@ final class ChosenStores {
             String name, Materialized<?, ?, ? extends StateStore> asked, long neededMs) {
         long retentionMs = asked.retention() == null ? neededMs : asked.retention().toMillis();
         if (retentionMs < neededMs) {
-            throw new IllegalArgumentException("The retention period of the store " + name + " must"
-                    + " be no smaller than what its windows and their grace need. Got "
-                    + retentionMs + " ms, need " + neededMs + " ms");
+            throw new IllegalArgumentException("Store " + name + " keeps results for " + retentionMs + " ms, but its"
+                    + " windows and their grace need " + neededMs + " ms. Lengthen its retention.");
         }
         return retentionMs;
     }

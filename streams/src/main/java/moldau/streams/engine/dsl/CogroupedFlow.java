@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.store.Times;
 import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.CogroupedKStream;
 import moldau.streams.kstream.EmitStrategy;
@@ -39,8 +40,8 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
     @Override
     public <V> CogroupedKStream<K, VOut> cogroup(
             KGroupedStream<K, V> groupedStream, Aggregator<? super K, ? super V, VOut> aggregator) {
-        Objects.requireNonNull(groupedStream, "groupedStream can't be null");
-        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(groupedStream, "groupedStream is null");
+        Objects.requireNonNull(aggregator, "aggregator is null");
         parts.put((GroupedFlow<K, V>) groupedStream, aggregator);
         return this;
     }
@@ -55,9 +56,9 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
 
     private static void check(
             Initializer<?> initializer, Named named, Materialized<?, ?, ?> asked) {
-        Objects.requireNonNull(initializer, "initializer can't be null");
-        Objects.requireNonNull(named, "named can't be null");
-        Objects.requireNonNull(asked, "materialized can't be null");
+        Objects.requireNonNull(initializer, "initializer is null");
+        Objects.requireNonNull(named, "named is null");
+        Objects.requireNonNull(asked, "materialized is null");
     }
 
     @Override
@@ -66,7 +67,7 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
             Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> asked) {
         check(initializer, named, asked);
         Serde<K> keys = keys(asked.keySerde());
-        String name = names().store(asked.storeName(), PREFIX);
+        String name = names().store(asked, PREFIX);
         ChosenStore store = ChosenStores.rows(name, asked, keys, asked.valueSerde());
         return new Cogrouping<K, K, VOut>(parts, initializer, named.name(), store).table(
                 FoldedRows::new, keys, asked.valueSerde(), asked.storeName());
@@ -93,7 +94,7 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
             TimeOrSliding windows, Initializer<VOut> initializer, Named named,
             Materialized<K, VOut, WindowStore<Bytes, byte[]>> asked) {
         Serde<K> keys = keys(asked.keySerde());
-        String name = names().store(asked.storeName(), PREFIX);
+        String name = names().store(asked, PREFIX);
         ChosenStore store = windows.store(name, asked, WITH_UPDATES, keys, asked.valueSerde());
         Serde<Windowed<K>> windowed = keys == null ? null
                 : new WindowedSerdes.TimeWindowedSerde<>(keys, windows.sizeMs());
@@ -110,10 +111,10 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
 
     @Override
     public SessionWindowedCogroupedKStream<K, VOut> windowedBy(SessionWindows windows) {
-        Objects.requireNonNull(windows, "windows can't be null");
+        Objects.requireNonNull(windows, "windows is null");
         return (initializer, merger, named, asked) -> {
             check(initializer, named, asked);
-            Objects.requireNonNull(merger, "sessionMerger can't be null");
+            Objects.requireNonNull(merger, "sessionMerger is null");
             return aggregate(windows, initializer, merger, named, asked);
         };
     }
@@ -122,11 +123,11 @@ final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
             SessionWindows windows, Initializer<VOut> initializer, Merger<? super K, VOut> merger,
             Named named, Materialized<K, VOut, SessionStore<Bytes, byte[]>> asked) {
         Serde<K> keys = keys(asked.keySerde());
-        String name = names().store(asked.storeName(), PREFIX);
+        String name = names().store(asked, PREFIX);
         ChosenStore store =
                 SessionFlow.store(name, asked, windows, WITH_UPDATES, keys, asked.valueSerde());
         return new Cogrouping<K, Windowed<K>, VOut>(parts, initializer, named.name(), store)
-                .closingAfter(windows.inactivityGap() + windows.gracePeriodMs())
+                .closingAfter(Times.sum(windows.inactivityGap(), windows.gracePeriodMs()))
                 .table(new Cogrouping.Kind<K, Windowed<K>, VOut>() {
                     @Override
                     public <V> SessionFoldedRows<K, V, VOut> rows(

@@ -48,7 +48,7 @@ final class Cogrouping<K, KR, VOut> {
         Map<GroupedFlow<K, ?>, GraphPlace<K, ?>> gathered = new LinkedHashMap<>();
         Set<String> sources = new HashSet<>();
         parts.keySet().forEach(part -> {
-            GraphPlace<K, ?> place = part.gathered(store.name());
+            GraphPlace<K, ?> place = part.gathered(store.name(), queryable != null);
             gathered.put(part, place);
             sources.addAll(place.sources());
         });

@@ -64,6 +64,11 @@ final class ComputedRows<K, V, VR>
     }
 
     @Override
+    public boolean inheritsVersions() {
+        return store == null;
+    }
+
+    @Override
     public Set<StoreBuilder<?>> stores() {
         return store != null ? Set.of(store) : Set.of();
     }

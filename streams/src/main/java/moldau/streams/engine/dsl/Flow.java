@@ -91,7 +91,7 @@ final class Flow<K, V> implements KStream<K, V> {
     }
 
     private static void needed(Object given, String parameter) {
-        Objects.requireNonNull(given, () -> parameter + " can't be null");
+        Objects.requireNonNull(given, () -> parameter + " is null");
     }
 
     @Override
@@ -178,6 +178,7 @@ final class Flow<K, V> implements KStream<K, V> {
         GraphPlace<K, V> typed = at.withSerdes(first(repartitioned.keySerde(), at.keySerde()),
                 first(repartitioned.valueSerde(), at.valueSerde()));
         Repartition part = Repartition.of(at.names(), name, typed.keySerde(), typed.valueSerde())
+                .named(at.names(), repartitioned.name() != null)
                 .asked(repartitioned.numberOfPartitions(), repartitioned.streamPartitioner());
         return new Flow<>(typed.repartitioned(at.graph().add(at.step(), part.step())), false);
     }
@@ -215,10 +216,10 @@ final class Flow<K, V> implements KStream<K, V> {
         String name = name(named, "KSTREAM-TOTABLE-");
         GraphPlace<K, V> typed = at.withSerdes(first(materialized.keySerde(), at.keySerde()),
                 first(materialized.valueSerde(), at.valueSerde()));
-        String store = at.names().store(materialized.storeName(), "KSTREAM-TOTABLE-");
+        String store = at.names().store(materialized, "KSTREAM-TOTABLE-");
         if (hasNewKeys) {
-            Repartition part = Repartition.of(
-                    at.names(), name, typed.keySerde(), typed.valueSerde());
+            Repartition part = Repartition.of(at.names(), name, typed.keySerde(), typed.valueSerde())
+                    .named(at.names(), named.name() != null);
             typed = typed.repartitioned(at.graph().add(at.step(), part.step()));
         }
         SourceRows<K, V> rows = new SourceRows<>(
@@ -283,8 +284,8 @@ final class Flow<K, V> implements KStream<K, V> {
             return typed;
         }
         String topic = first(asked, at.name());
-        Repartition part = Repartition.of(
-                at.names(), topic, typed.keySerde(), typed.valueSerde());
+        Repartition part = Repartition.of(at.names(), topic, typed.keySerde(), typed.valueSerde())
+                .named(at.names(), asked != null);
         if (repartition == null || !topic.equals(at.name())) {
             repartition = at.graph().add(at.step(), part.step());
         }
@@ -323,7 +324,8 @@ final class Flow<K, V> implements KStream<K, V> {
                 table.rows().lookups(), (key, _) -> key,
                 (key, _, value, row) -> joiner.apply(key, value, row), isLeft);
         if (joined.gracePeriod() != null) {
-            part.waits(joined.gracePeriod(), table.rows(), place.keySerde(), place.valueSerde());
+            String buffer = part.waits(joined.gracePeriod(), table.rows(), place.keySerde(), place.valueSerde());
+            if (joined.name() == null) at.names().generatedStore(buffer, true);
         }
         GraphStep step = at.graph().add(place.step(), part.step());
         return new Flow<>(new GraphPlace<>(
@@ -371,8 +373,9 @@ final class Flow<K, V> implements KStream<K, V> {
             ProcessorSupplier<? super K, ? super V, ? extends KOut, ? extends VOut> supplier,
             Named named, String... stateStoreNames) {
         needed(supplier, "processorSupplier");
-        return new Flow<>(process(supplier, named, "KSTREAM-PROCESSOR-", stateStoreNames, null),
-                true);
+        at.graph().checkSupplier(supplier);
+        return new Flow<>(
+                process(supplier, named, "KSTREAM-PROCESSOR-", GraphStep.Effect.NEW_KEYS, stateStoreNames, null), true);
     }
 
     @Override
@@ -380,18 +383,21 @@ final class Flow<K, V> implements KStream<K, V> {
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends VOut> supplier,
             Named named, String... stateStoreNames) {
         needed(supplier, "processorSupplier");
-        return new Flow<>(process(supplier, named, "KSTREAM-PROCESSVALUES-", stateStoreNames,
-                at.keySerde()), hasNewKeys);
+        at.graph().checkSupplier(supplier);
+        return new Flow<>(process(supplier, named, "KSTREAM-PROCESSVALUES-", GraphStep.Effect.NEW_VALUES,
+                stateStoreNames, at.keySerde()), hasNewKeys);
     }
 
-    private <KOut, VOut> GraphPlace<KOut, VOut> process(
-            ConnectedStoreProvider supplier, Named named, String prefix,
-            String[] stores, Serde<KOut> keySerde) {
+    /// @param effect of the processor, which optimizations reckon with only if the program asks for it: that changes
+    ///     topics of applications that run already
+    private <KOut, VOut> GraphPlace<KOut, VOut> process(ConnectedStoreProvider supplier, Named named, String prefix,
+            GraphStep.Effect effect, String[] stores, Serde<KOut> keySerde) {
         needed(named, "named");
         Arrays.stream(stores).forEach(store -> needed(store, "state store name"));
         String name = named.name() != null ? named.name() : at.names().processor(prefix);
-        GraphStep step = at.graph().add(
-                at.step(), new GraphStep(name, GraphPlace.worker(name, supplier, stores)));
+        GraphStep step = at.graph().add(at.step(), new GraphStep(name,
+                at.graph().settings().distrustsProcessors() ? effect : GraphStep.Effect.NONE,
+                GraphPlace.worker(name, supplier, stores)));
         return new GraphPlace<>(at.graph(), step, name, at.sources(), keySerde, null);
     }
 }

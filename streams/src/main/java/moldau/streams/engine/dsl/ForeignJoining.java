@@ -39,24 +39,25 @@ record ForeignJoining<K, V, KO, VO, VR>(
     private static final String PREFIX = "KTABLE-FK-JOIN-";
 
     ForeignJoining {
-        Objects.requireNonNull(extractor, "foreignKeyExtractor can't be null");
-        Objects.requireNonNull(joiner, "joiner can't be null");
-        Objects.requireNonNull(asked, "tableJoined can't be null");
-        Objects.requireNonNull(materialized, "materialized can't be null");
+        Objects.requireNonNull(extractor, "foreignKeyExtractor is null");
+        Objects.requireNonNull(joiner, "joiner is null");
+        Objects.requireNonNull(asked, "tableJoined is null");
+        Objects.requireNonNull(materialized, "materialized is null");
     }
 
     KTable<K, VR> join(TableFlow<K, V> left, TableFlow<KO, VO> foreign) {
-        Objects.requireNonNull(foreign, "foreignKeyTable can't be null");
+        Objects.requireNonNull(foreign, "foreignKeyTable is null");
         left.rows().sendOldValues(true);
         foreign.rows().sendOldValues(true);
         Graph graph = left.at().graph();
         Names names = graph.names;
         Serde<K> keySerde = left.at().keySerde();
         Serde<KO> foreignKeySerde = foreign.at().keySerde();
-        ReferenceSerde<K> references = new ReferenceSerde<>(keySerde);
+        
         AnswerSerde<VO> answers = new AnswerSerde<>(foreign.at().valueSerde());
 
         String topic = topic(names, "-subscription-registration", "SUBSCRIPTION-REGISTRATION-");
+        ReferenceSerde<K> references = new ReferenceSerde<>(keySerde, topic);
         GraphStep send = processor(graph, List.of(left.at().step()), name(names,
                 "-subscription-registration-processor", PREFIX + "SUBSCRIPTION-REGISTRATION-"),
                 new ForeignSend<>(left.rows(), extractor, isLeft, topic, foreignKeySerde,
@@ -68,17 +69,18 @@ record ForeignJoining<K, V, KO, VO, VR>(
         copartition(graph, foreign.at(), source);
 
         String storeName = name(names, "-subscription-store", PREFIX + "SUBSCRIPTION-STATE-STORE-");
+        ChosenStore store = store(storeName, references);
         ReferenceKeys<KO, K> keys = new ReferenceKeys<>(foreignKeySerde, keySerde);
         GraphStep receive = processor(graph, List.of(source),
                 name(names, "-subscription-receive", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
-                new ForeignReceive<>(topic, keys, store(storeName, references)));
+                new ForeignReceive<>(topic, keys, store));
         RowLookup.Source<KO, VO> foreignRows = foreign.rows().lookups();
         GraphStep answer = processor(graph, List.of(receive),
                 name(names, "-subscription-join-foreign", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
                 new ForeignAnswer<KO, VO, K>(foreignRows), foreignRows.stores());
         GraphStep update = processor(graph, List.of(foreign.at().step()),
                 name(names, "-foreign-join-subscription", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
-                new ForeignUpdate<>(foreign.rows(), topic, keys, storeName), Set.of(storeName));
+                new ForeignUpdate<>(foreign.rows(), topic, keys, store));
 
         String back = topic(names, "-subscription-response", "SUBSCRIPTION-RESPONSE-");
         GraphStep answered = through(graph, List.of(answer, update), back, "-subscription-response",
@@ -97,7 +99,7 @@ record ForeignJoining<K, V, KO, VO, VR>(
     private KTable<K, VR> result(
             Graph graph, GraphStep resolve, Set<String> sources, Serde<K> leftKeySerde) {
         String name = name(graph.names, "-result", PREFIX + "OUTPUT-");
-        String storeName = graph.names.store(materialized.storeName(), PREFIX + "OUTPUT-");
+        String storeName = graph.names.store(materialized, PREFIX + "OUTPUT-");
         Serde<K> keys = first(materialized.keySerde(), leftKeySerde);
         SourceRows<K, VR> rows = new SourceRows<>(
                 ChosenStores.rows(storeName, materialized, keys, materialized.valueSerde()),

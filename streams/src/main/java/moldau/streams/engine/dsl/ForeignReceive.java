@@ -26,12 +26,14 @@ record ForeignReceive<KO, K>(String topic, ReferenceKeys<KO, K> keys, ChosenStor
             implements Processor<KO, Reference<K>, K, Reference.Keyed<KO, K>> {
         private ProcessorContext<K, Reference.Keyed<KO, K>> next;
         private ReferenceKeys<KO, K> typed;
+        private ReferenceTopics topics;
         private RowStore<Bytes, Reference<K>> references;
 
         @Override
         public void init(ProcessorContext<K, Reference.Keyed<KO, K>> context) {
             next = context;
             typed = keys.in(context);
+            topics = ReferenceTopics.of(context.applicationId(), topic);
             references = RowStore.of(context, store.name());
         }
 
@@ -44,7 +46,7 @@ record ForeignReceive<KO, K>(String topic, ReferenceKeys<KO, K> keys, ChosenStor
                 return;
             }
             if (foreignKey != null) {
-                references.put(typed.key(topic, foreignKey, reference.primaryKey()),
+                references.put(typed.key(topics, record.headers(), foreignKey, reference.primaryKey()),
                         reference.kind().isForgotten() ? null : reference, record.timestamp());
             }
             next.forward(record.withKey(reference.primaryKey())

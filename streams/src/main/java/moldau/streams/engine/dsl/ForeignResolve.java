@@ -14,7 +14,7 @@ import moldau.streams.state.ValueAndTimestamp;
 /// Joins answers of the foreign table with the rows that asked. An answer to a row that has changed
 /// meanwhile is dropped: there will be another one.
 ///
-/// @param topic of references, which serializers are told
+/// @param topic of references, without the application's id
 /// @param valueSerde of the left table; null for the application's default
 record ForeignResolve<K, V, VO, VR>(
         RowLookup.Source<K, V> rows, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
@@ -29,11 +29,13 @@ record ForeignResolve<K, V, VO, VR>(
         private ProcessorContext<K, VR> next;
         private RowLookup<K, V> left;
         private Serializer<V> values;
+        private ReferenceTopics topics;
 
         @Override
         @SuppressWarnings("unchecked")
         public void init(ProcessorContext<K, VR> context) {
             next = context;
+            topics = ReferenceTopics.of(context.applicationId(), topic);
             left = rows.open(context);
             values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
                     .serializer();
@@ -44,7 +46,7 @@ record ForeignResolve<K, V, VO, VR>(
             ValueAndTimestamp<V> row = left.get(record.key());
             V value = row == null ? null : row.value();
             byte[] hash = value == null ? null
-                    : Murmur3.hash(values.serialize(topic, record.headers(), value));
+                    : Murmur3.hash(values.serialize(topics.hashedValues(), record.headers(), value));
             if (!Arrays.equals(hash, record.value().hash())) {
                 ((NodeContext) next).dropped();
                 return;

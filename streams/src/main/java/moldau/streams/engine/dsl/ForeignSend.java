@@ -12,7 +12,7 @@ import moldau.streams.processor.api.Record;
 
 /// Tells the foreign table which of its rows the rows of the left table refer to.
 ///
-/// @param topic of references, which serializers are told
+/// @param topic of references, without the application's id
 /// @param keySerde of the foreign table; null for the application's default
 /// @param valueSerde of the left table; null for the application's default
 record ForeignSend<K, V, KO>(
@@ -30,6 +30,7 @@ record ForeignSend<K, V, KO>(
         private ProcessorContext<KO, Reference<K>> next;
         private Serializer<KO> keys;
         private Serializer<V> values;
+        private ReferenceTopics topics;
 
         private Sending(boolean isVersioned) {
             this.isVersioned = isVersioned;
@@ -39,6 +40,7 @@ record ForeignSend<K, V, KO>(
         @SuppressWarnings("unchecked")
         public void init(ProcessorContext<KO, Reference<K>> context) {
             next = context;
+            topics = ReferenceTopics.of(context.applicationId(), topic);
             keys = (keySerde != null ? keySerde : (Serde<KO>) context.keySerde()).serializer();
             values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
                     .serializer();
@@ -94,13 +96,13 @@ record ForeignSend<K, V, KO>(
 
         private boolean isSame(KO oldKey, KO newKey) {
             return newKey != null && Arrays.equals(
-                    keys.serialize(topic, oldKey), keys.serialize(topic, newKey));
+                    keys.serialize(topics.foreignKeys(), oldKey), keys.serialize(topics.foreignKeys(), newKey));
         }
 
         private void send(Record<K, Change<V>> record, KO foreignKey, Reference.Kind kind) {
             V value = record.value().newValue();
             byte[] hash = value == null ? null
-                    : Murmur3.hash(values.serialize(topic, record.headers(), value));
+                    : Murmur3.hash(values.serialize(topics.hashedValues(), record.headers(), value));
             next.forward(record.withKey(foreignKey).withValue(new Reference<>(
                     hash, kind, record.key(), ((NodeContext) next).origin().partition())));
         }

@@ -1,6 +1,7 @@
 package moldau.streams.engine.dsl;
 
 import java.util.Arrays;
+import java.util.Set;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.task.NodeContext;
@@ -11,13 +12,19 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
 /// Sends each update of a foreign row to all rows that refer to it.
 record ForeignUpdate<KO, VO, K>(
-        Rows<KO, VO> rows, String topic, ReferenceKeys<KO, K> keys, String storeName)
+        Rows<KO, VO> rows, String topic, ReferenceKeys<KO, K> keys, ChosenStore store)
         implements ProcessorSupplier<KO, Change<VO>, K, Reference.Answer<VO>> {
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return Set.of(store);
+    }
+
     @Override
     public Processor<KO, Change<VO>, K, Reference.Answer<VO>> get() {
         return new Updating(rows.isVersioned());
@@ -27,6 +34,7 @@ record ForeignUpdate<KO, VO, K>(
         private final boolean isVersioned;
         private ProcessorContext<K, Reference.Answer<VO>> next;
         private ReferenceKeys<KO, K> typed;
+        private ReferenceTopics topics;
         private KeyValueStore<Bytes, ?> references;
 
         private Updating(boolean isVersioned) {
@@ -38,8 +46,9 @@ record ForeignUpdate<KO, VO, K>(
         public void init(ProcessorContext<K, Reference.Answer<VO>> context) {
             next = context;
             typed = keys.in(context);
-            StateStore store = context.getStateStore(storeName);
-            references = (KeyValueStore<Bytes, ?>) store;
+            topics = ReferenceTopics.of(context.applicationId(), topic);
+            StateStore opened = context.getStateStore(store.name());
+            references = (KeyValueStore<Bytes, ?>) opened;
         }
 
         @Override
@@ -48,7 +57,7 @@ record ForeignUpdate<KO, VO, K>(
                 ((NodeContext) next).dropped();
                 return;
             }
-            Bytes prefix = typed.prefix(topic, record.key());
+            Bytes prefix = typed.prefix(topics, record.headers(), record.key());
             try (KeyValueIterator<Bytes, ?> found =
                     references.range(prefix, ReferenceKeys.after(prefix))) {
                 while (found.hasNext()) {

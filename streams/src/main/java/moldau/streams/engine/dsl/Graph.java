@@ -8,17 +8,37 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import moldau.streams.engine.topology.BuildSettings;
 import moldau.streams.engine.topology.TopologyDraft;
 
 /// The operations of a program in the order in which it called them. Grows downwards only, until it
 /// is built.
 final class Graph {
-    final Names names = new Names();
+    final Names names;
     final GraphStep root = new GraphStep("root", (_, _) -> { });
     private final Set<GraphStep> steps = new LinkedHashSet<>();
     private final Set<GraphStep> written = new HashSet<>();
     private final List<Set<String>> copartitions = new ArrayList<>();
+    private final TopologyDraft draft;
+    private final Consumer<Supplier<?>> supplierCheck;
     private int nextOrder;
+
+    Graph(TopologyDraft draft, Consumer<Supplier<?>> supplierCheck) {
+        this.draft = draft;
+        this.supplierCheck = supplierCheck;
+        this.names = new Names(draft.settings().hasFormerNames(), draft.formerNames());
+    }
+
+    BuildSettings settings() {
+        return draft.settings();
+    }
+
+    /// Refuses a supplier of the program that cannot give each task a processor of its own.
+    void checkSupplier(Supplier<?> supplier) {
+        supplierCheck.accept(supplier);
+    }
 
     /// Adds an operation below the one it gets records from.
     GraphStep add(GraphStep parent, GraphStep step) {
@@ -54,7 +74,7 @@ final class Graph {
     }
 
     /// Optimizes the graph and writes what is new in it.
-    void build(TopologyDraft blueprint, Set<Optimization> optimizations) {
+    void build(Set<Optimization> optimizations) {
         SameSources.merge(root);
         if (optimizations.contains(Optimization.REUSE_SOURCE_TOPICS)) {
             steps.forEach(step -> {
@@ -74,9 +94,11 @@ final class Graph {
             });
         }
         keepNullKeysWhereWanted();
-        write(blueprint);
-        copartitions.forEach(blueprint::copartition);
+        write(draft);
+        copartitions.forEach(draft::copartition);
         copartitions.clear();
+        draft.checkCopartitions();
+        if (settings().wantsExplicitNames()) names.refuseGenerated();
     }
 
     private void keepNullKeysWhereWanted() {

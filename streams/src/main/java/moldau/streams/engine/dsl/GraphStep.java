@@ -98,7 +98,8 @@ final class GraphStep {
         }
         if (parents.isEmpty()) {
             throw new TopologyException(
-                    "Window close time is only defined for windowed computations.");
+                    "Results are to wait until their window closes, but those of " + name
+                    + " have none. Aggregate by windows first, or suppress untilTimeLimit.");
         }
         return parents.stream().mapToLong(GraphStep::closesAfter).max().orElseThrow();
     }

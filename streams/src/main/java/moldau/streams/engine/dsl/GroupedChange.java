@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.util.Map;
 import java.util.Set;
 import moldau.streams.KeyValue;
+import moldau.streams.StreamsConfig;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.kstream.KeyValueMapper;
@@ -39,7 +40,7 @@ record GroupedChange<K, V, KR, VR>(
         public void init(ProcessorContext<KR, Change<VR>> context) {
             next = context;
             Map<String, Object> settings = context.appConfigs();
-            onlyHalves = settings.get("upgrade.from") instanceof String from
+            onlyHalves = settings.get(StreamsConfig.UPGRADE_FROM_CONFIG) instanceof String from
                     && ONLY_HALVES.contains(from);
         }
 
@@ -47,7 +48,7 @@ record GroupedChange<K, V, KR, VR>(
         public void process(Record<K, Change<V>> record) {
             if (record.key() == null) {
                 throw new StreamsException(
-                        "Record key for the grouping KTable should not be null.");
+                        "A row of a table that is grouped has no key.");
             }
             Change<V> change = record.value();
             if (isVersioned && !change.isLatest()) {

@@ -43,12 +43,14 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     }
 
     /// The records of each key in one partition: repartitioned if they may not be.
-    GraphPlace<K, V> gathered(String storeName) {
+    ///
+    /// @param isStoreNamed whether the program gave the store its name
+    GraphPlace<K, V> gathered(String storeName, boolean isStoreNamed) {
         if (!hasNewKeys) {
             return at;
         }
-        Repartition part = Repartition.of(at.names(), first(askedTopic, storeName),
-                at.keySerde(), at.valueSerde());
+        Repartition part = Repartition.of(at.names(), first(askedTopic, storeName), at.keySerde(), at.valueSerde())
+                .named(at.names(), askedTopic != null || isStoreNamed);
         if (repartition == null || askedTopic == null) {
             repartition = part.step();
         }
@@ -56,8 +58,13 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     }
 
     @Override
-    public KTable<K, Long> count(
-            Named named, Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized) {
+    public KTable<K, Long> count(Named named) {
+        return fold(Fold.count(), "AGGREGATE", named, Materialized.with(null, null), Serdes.Long());
+    }
+
+    @Override
+    public KTable<K, Long> count(Named named, Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized) {
+        at.names().skipBeforeCount(materialized);
         return fold(Fold.count(), "AGGREGATE", named, materialized, Serdes.Long());
     }
 
@@ -65,7 +72,7 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     public KTable<K, V> reduce(
             Reducer<V> reducer, Named named,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(reducer, "reducer is null");
         return fold(Fold.of(reducer), "REDUCE", named, materialized, at.valueSerde());
     }
 
@@ -73,8 +80,8 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     public <VOut> KTable<K, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Named named, Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(initializer, "initializer can't be null");
-        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(initializer, "initializer is null");
+        Objects.requireNonNull(aggregator, "aggregator is null");
         return fold(Fold.of(initializer, aggregator), "AGGREGATE", named, materialized, null);
     }
 
@@ -82,16 +89,17 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     private <A> KTable<K, A> fold(
             Fold<K, V, A> fold, String kind, Named named,
             Materialized<K, A, KeyValueStore<Bytes, byte[]>> asked, Serde<A> valueSerde) {
-        Objects.requireNonNull(named, "named can't be null");
-        Objects.requireNonNull(asked, "materialized can't be null");
+        Objects.requireNonNull(named, "named is null");
+        Objects.requireNonNull(asked, "materialized is null");
         String prefix = "KSTREAM-" + kind + "-";
         Serde<K> keys = first(asked.keySerde(), at.keySerde());
         Serde<A> values = first(asked.valueSerde(), valueSerde);
-        String store = at.names().store(asked.storeName(), prefix);
+        String store = at.names().store(asked, prefix);
         String name = at.names().processor(named, prefix);
         FoldedRows<K, V, A> rows =
                 new FoldedRows<>(fold, ChosenStores.rows(store, asked, keys, values));
-        return new TableFlow<>(gathered(store).then(name, GraphStep.Effect.NONE, rows, keys, values),
+        return new TableFlow<>(gathered(store, asked.storeName() != null).then(name, GraphStep.Effect.NONE, rows, keys,
+                values),
                 asked.storeName(), rows);
     }
 
@@ -113,7 +121,7 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     @Override
     public <VOut> CogroupedKStream<K, VOut> cogroup(
             Aggregator<? super K, ? super V, VOut> aggregator) {
-        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(aggregator, "aggregator is null");
         return new CogroupedFlow<K, VOut>().cogroup(this, aggregator);
     }
 

@@ -61,8 +61,7 @@ final class GroupedRows<K, V, A>
         public void process(Record<K, Change<V>> record) {
             K key = record.key();
             if (key == null) {
-                throw new StreamsException("Record key for KTable aggregate operator with state "
-                        + store.name() + " should not be null.");
+                throw new StreamsException("An update for store " + store.name() + " names no group.");
             }
             Change<V> change = record.value();
             ValueAndTimestamp<A> row = rows.get(key);

@@ -38,8 +38,8 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
     public KTable<K, V> reduce(
             Reducer<V> adder, Reducer<V> subtractor, Named named,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(adder, "adder can't be null");
-        Objects.requireNonNull(subtractor, "subtractor can't be null");
+        Objects.requireNonNull(adder, "adder is null");
+        Objects.requireNonNull(subtractor, "subtractor is null");
         return fold(TableFold.of(adder, subtractor), "KTABLE-REDUCE-", named, materialized,
                 at.valueSerde());
     }
@@ -49,9 +49,9 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
             Initializer<VR> initializer, Aggregator<? super K, ? super V, VR> adder,
             Aggregator<? super K, ? super V, VR> subtractor, Named named,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(initializer, "initializer can't be null");
-        Objects.requireNonNull(adder, "adder can't be null");
-        Objects.requireNonNull(subtractor, "subtractor can't be null");
+        Objects.requireNonNull(initializer, "initializer is null");
+        Objects.requireNonNull(adder, "adder is null");
+        Objects.requireNonNull(subtractor, "subtractor is null");
         return fold(TableFold.of(initializer, adder, subtractor), "KTABLE-AGGREGATE-", named,
                 materialized, null);
     }
@@ -59,10 +59,10 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
     private <A> KTable<K, A> fold(
             TableFold<K, V, A> fold, String prefix, Named named,
             Materialized<K, A, KeyValueStore<Bytes, byte[]>> asked, Serde<A> valueSerde) {
-        Objects.requireNonNull(named, "named can't be null");
-        Objects.requireNonNull(asked, "materialized can't be null");
+        Objects.requireNonNull(named, "named is null");
+        Objects.requireNonNull(asked, "materialized is null");
         Names names = at.names();
-        String store = names.store(asked.storeName(), "KTABLE-AGGREGATE-");
+        String store = names.store(asked, "KTABLE-AGGREGATE-");
         String sink = names.suffixed(named.name(), "-sink", "KSTREAM-SINK-");
         String source = names.suffixed(named.name(), "-source", "KSTREAM-SOURCE-");
         String name = names.processor(named, prefix);

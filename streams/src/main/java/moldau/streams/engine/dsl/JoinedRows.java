@@ -59,8 +59,7 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
 
     @Override
     public boolean isVersioned() {
-        return store != null ? store.isVersioned()
-                : left.rows().isVersioned() && right.rows().isVersioned();
+        return store != null && store.isVersioned();
     }
 
     @Override

@@ -1,22 +1,20 @@
 package moldau.streams.engine.dsl;
 
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Properties;
 import java.util.Set;
-import moldau.client.common.config.ConfigException;
+import java.util.stream.Collectors;
+import moldau.streams.StreamsConfig;
 
 /// What `topology.optimization` may ask for. Turning one on or off changes topics, so that running
 /// instances cannot be replaced one by one.
 enum Optimization {
     /// Tables restore from the topic that they read, and have no changelog.
-    REUSE_SOURCE_TOPICS("reuse.ktable.source.topics"),
+    REUSE_SOURCE_TOPICS(StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS),
     /// One repartition below each change of keys.
-    MERGE_REPARTITIONS("merge.repartition.topics"),
+    MERGE_REPARTITIONS(StreamsConfig.MERGE_REPARTITION_TOPICS),
     /// A stream joined with itself keeps its records once.
-    SELF_JOINS("single.store.self.join");
-
-    private static final String SETTING = "topology.optimization";
+    SELF_JOINS(StreamsConfig.SINGLE_STORE_SELF_JOIN);
 
     private final String text;
 
@@ -26,25 +24,9 @@ enum Optimization {
 
     /// @param properties null for none
     static Set<Optimization> of(Properties properties) {
-        Object value = properties == null ? null : properties.get(SETTING);
-        if (value == null) {
-            return Set.of();
-        }
-        String asked = value.toString().trim();
-        if (asked.equals("none")) {
-            return Set.of();
-        }
-        if (asked.equals("all")) {
-            return EnumSet.allOf(Optimization.class);
-        }
-        Set<Optimization> found = EnumSet.noneOf(Optimization.class);
-        for (String text : asked.split(",")) {
-            found.add(Arrays.stream(values()).filter(each -> each.text.equals(text.trim()))
-                    .findFirst().orElseThrow(() -> new ConfigException(SETTING, value,
-                            "\"" + text.trim() + "\" is none of them: all, none, or a list of"
-                                    + " reuse.ktable.source.topics, merge.repartition.topics,"
-                                    + " single.store.self.join")));
-        }
-        return found;
+        Object value = properties == null ? null : properties.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
+        if (value == null) return Set.of();
+        Set<String> asked = StreamsConfig.verifyTopologyOptimizationConfigs(value.toString());
+        return Arrays.stream(values()).filter(each -> asked.contains(each.text)).collect(Collectors.toSet());
     }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
@@ -26,26 +28,30 @@ import moldau.streams.state.StoreBuilder;
 /// What a program has asked for so far. The beginning of all streams and tables, and the end, where
 /// they become a topology.
 public final class Program {
-    private final Graph graph = new Graph();
+    private final Graph graph;
+
+    /// @param draft gets the nodes when the program is built
+    /// @param supplierCheck refuses a supplier that cannot give each task a processor of its own
+    public Program(TopologyDraft draft, Consumer<Supplier<?>> supplierCheck) {
+        this.graph = new Graph(draft, supplierCheck);
+    }
 
     /// Reads topics as one stream.
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
-        Objects.requireNonNull(topics, "topics can't be null");
-        if (topics.isEmpty()) {
-            throw new TopologyException("You must provide at least one topic");
-        }
+        Objects.requireNonNull(topics, "topics is null");
+        
         return stream(new LinkedHashSet<>(topics), null, consumed);
     }
 
     /// Reads all topics whose names match as one stream.
     public <K, V> KStream<K, V> stream(Pattern pattern, Consumed<K, V> consumed) {
-        Objects.requireNonNull(pattern, "topicPattern can't be null");
+        Objects.requireNonNull(pattern, "topicPattern is null");
         return stream(Set.of(), pattern, consumed);
     }
 
     private <K, V> KStream<K, V> stream(
             Set<String> topics, Pattern pattern, Consumed<K, V> consumed) {
-        Objects.requireNonNull(consumed, "consumed can't be null");
+        Objects.requireNonNull(consumed, "consumed is null");
         String name = graph.names.processor(consumed.name(), "KSTREAM-SOURCE-");
         GraphStep step = graph.add(
                 graph.root, new StreamSource(name, topics, pattern, consumed).step());
@@ -68,6 +74,10 @@ public final class Program {
             String topic, Consumed<K, V> consumed,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
         Source<K, V> source = new Source<>(graph, topic, consumed, materialized);
+        if (source.rows.isVersioned() && !graph.settings().hasFormerNames()) {
+            throw new TopologyException("The global table of " + topic + " cannot keep versions: it has no time in"
+                    + " common with the streams that are joined with it. Give it another store, or use table().");
+        }
         source.rows.store().withLoggingDisabled();
         source.rows.lookups();
         source.read(true);
@@ -88,15 +98,15 @@ public final class Program {
         private Source(
                 Graph graph, String topic, Consumed<K, V> asked,
                 Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-            Objects.requireNonNull(topic, "topic can't be null");
-            Objects.requireNonNull(asked, "consumed can't be null");
-            Objects.requireNonNull(materialized, "materialized can't be null");
+            Objects.requireNonNull(topic, "topic is null");
+            Objects.requireNonNull(asked, "consumed is null");
+            Objects.requireNonNull(materialized, "materialized is null");
             this.graph = graph;
             this.topic = topic;
             this.keySerde = first(asked.keySerde(), materialized.keySerde());
             this.valueSerde = first(asked.valueSerde(), materialized.valueSerde());
             this.consumed = asked.withKeySerde(keySerde).withValueSerde(valueSerde);
-            String store = graph.names.store(materialized.storeName(), topic + "-");
+            String store = graph.names.store(materialized, topic + "-");
             this.reader = graph.names.suffixed(asked.name(), "-source", "KSTREAM-SOURCE-");
             this.worker = graph.names.processor(asked.name(), "KTABLE-SOURCE-");
             this.rows = new SourceRows<>(
@@ -112,7 +122,7 @@ public final class Program {
 
     /// Adds a store that processors can be connected to.
     public void addStateStore(StoreBuilder<?> builder) {
-        Objects.requireNonNull(builder, "builder can't be null");
+        Objects.requireNonNull(builder, "builder is null");
         graph.add(graph.root, new GraphStep(
                 builder.name(), (blueprint, _) -> blueprint.addStateStore(builder)));
     }
@@ -121,9 +131,10 @@ public final class Program {
     public <KIn, VIn> void addGlobalStore(
             StoreBuilder<?> builder, String topic, Consumed<KIn, VIn> consumed,
             ProcessorSupplier<KIn, VIn, Void, Void> supplier) {
-        Objects.requireNonNull(builder, "storeBuilder can't be null");
-        Objects.requireNonNull(consumed, "consumed can't be null");
-        Objects.requireNonNull(supplier, "stateUpdateSupplier can't be null");
+        Objects.requireNonNull(builder, "storeBuilder is null");
+        Objects.requireNonNull(consumed, "consumed is null");
+        Objects.requireNonNull(supplier, "stateUpdateSupplier is null");
+        graph.checkSupplier(supplier);
         builder.withLoggingDisabled();
         String reader = graph.names.suffixed(consumed.name(), "-source", "KSTREAM-SOURCE-");
         String worker = graph.names.processor(consumed.name(), "KTABLE-SOURCE-");
@@ -135,7 +146,7 @@ public final class Program {
     /// Writes what is new since the last call.
     ///
     /// @param properties with `topology.optimization`; null for none
-    public void build(TopologyDraft blueprint, Properties properties) {
-        graph.build(blueprint, Optimization.of(properties));
+    public void build(Properties properties) {
+        graph.build( Optimization.of(properties));
     }
 }

@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.processor.api.ProcessingContext;
@@ -21,16 +22,16 @@ record ReferenceKeys<KO, K>(Serde<KO> foreignSerde, Serde<K> primarySerde) {
                 primarySerde != null ? primarySerde : (Serde<K>) context.keySerde());
     }
 
-    Bytes key(String topic, KO foreignKey, K primaryKey) {
-        byte[] foreign = foreignSerde.serializer().serialize(topic, foreignKey);
-        byte[] primary = primarySerde.serializer().serialize(topic, primaryKey);
+    Bytes key(ReferenceTopics topics, Headers headers, KO foreignKey, K primaryKey) {
+        byte[] foreign = foreignSerde.serializer().serialize(topics.foreignKeys(), headers, foreignKey);
+        byte[] primary = primarySerde.serializer().serialize(topics.primaryKeys(), headers, primaryKey);
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + foreign.length + primary.length)
                 .putInt(foreign.length).put(foreign).put(primary).array());
     }
 
     /// What all keys of a foreign row begin with.
-    Bytes prefix(String topic, KO foreignKey) {
-        byte[] foreign = foreignSerde.serializer().serialize(topic, foreignKey);
+    Bytes prefix(ReferenceTopics topics, Headers headers, KO foreignKey) {
+        byte[] foreign = foreignSerde.serializer().serialize(topics.foreignKeys(), headers, foreignKey);
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + foreign.length)
                 .putInt(foreign.length).put(foreign).array());
     }

@@ -15,11 +15,20 @@ final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
     static final int NO_HASH = 0x80;
     private static final int VERSION = 1;
 
+    private final String referenceTopic;
     private Serde<K> keySerde;
+    private String keyTopic;
 
     /// @param keySerde of the left table; null for the application's default
-    ReferenceSerde(Serde<K> keySerde) {
+    /// @param referenceTopic without the application's id
+    ReferenceSerde(Serde<K> keySerde, String referenceTopic) {
         this.keySerde = keySerde;
+        this.referenceTopic = referenceTopic;
+    }
+
+    @Override
+    public void application(String applicationId) {
+        keyTopic = ReferenceTopics.of(applicationId, referenceTopic).primaryKeys();
     }
 
     @Override
@@ -31,7 +40,7 @@ final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
     @Override
     public Serializer<Reference<K>> serializer() {
         return new Wrapped.Writer<>(this, (topic, headers, data) -> {
-            byte[] key = Wrapped.bytes(keySerde, topic, headers, data.primaryKey());
+            byte[] key = Wrapped.bytes(keySerde, keyTopic, headers, data.primaryKey());
             int hashSize = data.hash() == null ? 0 : HASH_SIZE;
             ByteBuffer bytes =
                     ByteBuffer.allocate(2 + hashSize + key.length + Integer.BYTES);
@@ -55,7 +64,7 @@ final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
             int keyAt = 2 + ((data[0] & NO_HASH) == 0 ? HASH_SIZE : 0);
             int end = data.length - (version == 0 ? 0 : Integer.BYTES);
             K key = Wrapped.object(
-                    keySerde, topic, headers, Arrays.copyOfRange(data, keyAt, end));
+                    keySerde, keyTopic, headers, Arrays.copyOfRange(data, keyAt, end));
             return new Reference<>(keyAt == 2 ? null : Arrays.copyOfRange(data, 2, keyAt),
                     Reference.Kind.values()[data[1]], key,
                     version == 0 ? null : (Integer) ByteBuffer.wrap(data).getInt(end));

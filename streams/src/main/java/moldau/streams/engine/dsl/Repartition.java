@@ -44,6 +44,12 @@ final class Repartition implements GraphStep.Part {
         return new Repartition(names, prefix, keySerde, valueSerde);
     }
 
+    /// Notes the topic as one that the program did not name, unless it did.
+    Repartition named(Names names, boolean isNamed) {
+        if (!isNamed) names.generatedTopic(topic);
+        return this;
+    }
+
     /// The same as the program itself asks for it: it always takes place.
     Repartition asked(Integer partitions, StreamPartitioner<?, ?> partitioner) {
         this.partitions = partitions;

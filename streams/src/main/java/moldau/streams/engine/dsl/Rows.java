@@ -13,4 +13,10 @@ interface Rows<K, V> {
 
     /// Whether updates come that are older than the newest one, for a history by time.
     boolean isVersioned();
+
+    /// Whether that is known only from the tables above, as these rows are not stored. What must or must not have
+    /// versions is then refused when the topology is built, not by the call that asks for it.
+    default boolean inheritsVersions() {
+        return false;
+    }
 }

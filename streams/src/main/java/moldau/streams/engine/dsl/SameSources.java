@@ -23,9 +23,9 @@ final class SameSources {
                     first.checkMergeable(source);
                     same = other;
                 } else if (!Collections.disjoint(first.topics(), source.topics())) {
-                    throw new TopologyException("Two source nodes are subscribed to overlapping but"
-                            + " not equal input topics: " + first.topics() + " and "
-                            + source.topics());
+                    throw new TopologyException("Streams read either the same topics or different ones, but "
+                            + first.topics() + " and " + source.topics() + " have some in common. Read each topic"
+                            + " as a stream of its own, and merge those.");
                 }
             }
             if (same == null) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.store.Times;
 import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.Initializer;
@@ -28,7 +29,7 @@ final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
 
     SessionFlow(GroupedFlow<K, V> group, SessionWindows windows) {
         this.group = group;
-        this.windows = Objects.requireNonNull(windows, "windows can't be null");
+        this.windows = Objects.requireNonNull(windows, "windows is null");
     }
 
     @Override
@@ -38,17 +39,26 @@ final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
     }
 
     @Override
+    public KTable<Windowed<K>, Long> count(Named named) {
+        return counted(named, Materialized.with(null, null));
+    }
+
+    @Override
     public KTable<Windowed<K>, Long> count(
             Named named, Materialized<K, Long, SessionStore<Bytes, byte[]>> materialized) {
-        return fold(Fold.count(), (_, one, two) -> one + two, "AGGREGATE", named, materialized,
-                Serdes.Long());
+        group.at().names().skipBeforeCount(materialized);
+        return counted(named, materialized);
+    }
+
+    private KTable<Windowed<K>, Long> counted(Named named, Materialized<K, Long, SessionStore<Bytes, byte[]>> asked) {
+        return fold(Fold.count(), (_, one, two) -> one + two, "AGGREGATE", named, asked, Serdes.Long());
     }
 
     @Override
     public KTable<Windowed<K>, V> reduce(
             Reducer<V> reducer, Named named,
             Materialized<K, V, SessionStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(reducer, "reducer is null");
         return fold(Fold.of(reducer),
                 (_, one, two) -> one == null ? two : reducer.apply(one, two), "REDUCE", named,
                 materialized, group.at().valueSerde());
@@ -59,9 +69,9 @@ final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Merger<? super K, VOut> sessionMerger, Named named,
             Materialized<K, VOut, SessionStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(initializer, "initializer can't be null");
-        Objects.requireNonNull(aggregator, "aggregator can't be null");
-        Objects.requireNonNull(sessionMerger, "sessionMerger can't be null");
+        Objects.requireNonNull(initializer, "initializer is null");
+        Objects.requireNonNull(aggregator, "aggregator is null");
+        Objects.requireNonNull(sessionMerger, "sessionMerger is null");
         return fold(Fold.of(initializer, aggregator), sessionMerger, "AGGREGATE", named,
                 materialized, null);
     }
@@ -69,19 +79,19 @@ final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
     private <A> KTable<Windowed<K>, A> fold(
             Fold<K, V, A> fold, Merger<? super K, A> merger, String kind, Named named,
             Materialized<K, A, SessionStore<Bytes, byte[]>> asked, Serde<A> valueSerde) {
-        Objects.requireNonNull(named, "named can't be null");
-        Objects.requireNonNull(asked, "materialized can't be null");
+        Objects.requireNonNull(named, "named is null");
+        Objects.requireNonNull(asked, "materialized is null");
         GraphPlace<K, V> at = group.at();
         String prefix = "KSTREAM-" + kind + "-";
         Serde<K> keys = first(asked.keySerde(), at.keySerde());
         Serde<A> values = first(asked.valueSerde(), valueSerde);
-        String store = at.names().store(asked.storeName(), prefix);
+        String store = at.names().store(asked, prefix);
         String name = at.names().processor(named, prefix);
         SessionFoldedRows<K, V, A> rows =
                 rows(fold, merger, store(store, asked, windows, emitStrategy, keys, values));
-        GraphPlace<Windowed<K>, A> place = group.gathered(store).then(
+        GraphPlace<Windowed<K>, A> place = group.gathered(store, asked.storeName() != null).then(
                 name, GraphStep.Effect.NONE, rows, windowed(keys), values);
-        place.step().closesAfter(windows.inactivityGap() + windows.gracePeriodMs());
+        place.step().closesAfter(Times.sum(windows.inactivityGap(), windows.gracePeriodMs()));
         return new TableFlow<>(place, asked.storeName(), rows);
     }
 
@@ -95,7 +105,7 @@ final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
             String name, Materialized<K, A, SessionStore<Bytes, byte[]>> asked,
             SessionWindows windows, EmitStrategy emitStrategy, Serde<K> keySerde,
             Serde<A> valueSerde) {
-        long neededMs = windows.inactivityGap() + windows.gracePeriodMs();
+        long neededMs = Times.sum(windows.inactivityGap(), windows.gracePeriodMs());
         return ChosenStores.sessions(name, asked,
                 new ChosenStores.Windowing(0, neededMs, false, emitStrategy), keySerde, valueSerde);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import moldau.streams.KeyValue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.Merger;
 import moldau.streams.kstream.SessionWindows;
@@ -128,13 +129,13 @@ final class SessionFoldedRows<K, V, A>
             }
             long timestamp = record.timestamp();
             streamTime = Math.max(streamTime, timestamp);
-            long closeTime = streamTime - windows.gracePeriodMs() - windows.inactivityGap();
+            long closeTime = streamTime - Times.sum(windows.gracePeriodMs(), windows.inactivityGap());
             List<KeyValue<Windowed<K>, A>> joined = new ArrayList<>();
             long start = timestamp;
             long end = timestamp;
             A result = fold.initial();
             try (KeyValueIterator<Windowed<K>, A> found = rows.around(key,
-                    timestamp - windows.inactivityGap(), timestamp + windows.inactivityGap())) {
+                    timestamp - windows.inactivityGap(), Times.sum(timestamp, windows.inactivityGap()))) {
                 while (found.hasNext()) {
                     KeyValue<Windowed<K>, A> session = found.next();
                     joined.add(session);

@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.util.HashSet;
 import java.util.Set;
 import moldau.streams.KeyValue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.SlidingWindows;
 import moldau.streams.kstream.Window;
@@ -103,7 +104,7 @@ final class SlidingFoldedRows<K, V, A>
             }
             streamTime = Math.max(streamTime, record.timestamp());
             long closeTime = streamTime - windows.gracePeriodMs();
-            if (record.timestamp() + difference < closeTime) {
+            if (end(record.timestamp()) < closeTime) {
                 task.dropped();
                 return;
             }
@@ -120,7 +121,7 @@ final class SlidingFoldedRows<K, V, A>
             Around around = new Around();
             boolean hasLeft = false;
             try (KeyValueIterator<Windowed<K>, ValueAndTimestamp<A>> found = rows.latestFirst(
-                    record.key(), Math.max(0, timestamp - 2 * difference), timestamp + 1)) {
+                    record.key(), Math.max(0, timestamp - difference - difference), timestamp + 1)) {
                 while (found.hasNext()) {
                     KeyValue<Windowed<K>, ValueAndTimestamp<A>> row = found.next();
                     long start = row.key.window().start();
@@ -128,13 +129,13 @@ final class SlidingFoldedRows<K, V, A>
                     if (start > timestamp) {
                         continue;
                     }
-                    if (start + difference < timestamp) {
+                    if (end(start) < timestamp) {
                         around.before = row.value;
                         around.previous = row.value.timestamp();
                         break;
                     }
                     update(record, row.key.window(), row.value, closeTime);
-                    if (start + difference > timestamp) {
+                    if (end(start) > timestamp) {
                         around.latest = around.latest == null ? row.value : around.latest;
                     } else {
                         hasLeft = true;
@@ -192,9 +193,13 @@ final class SlidingFoldedRows<K, V, A>
                 return;
             }
             long start = around.previous + 1;
-            if (!around.starts.contains(start) && start + difference >= record.timestamp()) {
-                update(record, new TimeWindow(start, start + difference), null, closeTime);
+            if (!around.starts.contains(start) && end(start) >= record.timestamp()) {
+                update(record, TimeWindow.ofSize(start, difference), null, closeTime);
             }
+        }
+
+        private long end(long start) {
+            return Times.sum(start, difference);
         }
 
         private void addRight(Record<K, V> record, Around around) {
@@ -202,7 +207,7 @@ final class SlidingFoldedRows<K, V, A>
             ValueAndTimestamp<A> others = around.latest;
             if (!around.starts.contains(start) && others != null
                     && others.timestamp() > record.timestamp()) {
-                results.put(record, new TimeWindow(start, start + difference),
+                results.put(record, TimeWindow.ofSize(start, difference),
                         new Change<>(others.value(), null), others.timestamp());
             }
         }

@@ -5,14 +5,15 @@ import java.util.Map;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
 import moldau.streams.DslStoreFormat;
+import moldau.streams.StreamsConfig;
 import moldau.streams.state.BuiltInDslStoreSuppliers;
 import moldau.streams.state.DslStoreSuppliers;
 
 /// What the application's settings say of stores that the program did not choose itself.
 record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
-    private static final String SUPPLIERS = "dsl.store.suppliers.class";
-    private static final String TYPE = "default.dsl.store";
-    private static final String FORMAT = "dsl.store.format";
+    private static final String SUPPLIERS = StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG;
+    private static final String TYPE = StreamsConfig.DEFAULT_DSL_STORE_CONFIG;
+    private static final String FORMAT = StreamsConfig.DSL_STORE_FORMAT_CONFIG;
 
     static StoreSettings of(Map<String, ?> settings) {
         return new StoreSettings(suppliers(settings), format(settings.get(FORMAT)));
@@ -27,11 +28,11 @@ record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
             return suppliers;
         }
         Object type = settings.get(TYPE);
-        if (type == null ? isRocksDbThere() : type.equals("rocksDB")) {
+        if (type == null ? isRocksDbThere() : type.equals(StreamsConfig.ROCKS_DB)) {
             return BuiltInDslStoreSuppliers.ROCKS_DB;
         }
         // Nobody asked for a disk, and the changelogs keep what is in memory.
-        if (type == null || type.equals("in_memory")) {
+        if (type == null || type.equals(StreamsConfig.IN_MEMORY)) {
             return BuiltInDslStoreSuppliers.IN_MEMORY;
         }
         throw new ConfigException(TYPE, type, "it is rocksDB or in_memory");

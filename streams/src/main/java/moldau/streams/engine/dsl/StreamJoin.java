@@ -1,6 +1,8 @@
 package moldau.streams.engine.dsl;
 
 import java.util.List;
+import java.util.Set;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.TopologyDraft;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.kstream.JoinWindows;
@@ -62,38 +64,45 @@ final class StreamJoin<K, V1, V2, VOut> implements GraphStep.Part {
             return;
         }
         JoinTime.Shared times = new JoinTime.Shared();
-        String unmatchedName = unmatched == null ? null : unmatched.name();
+        
         blueprint.add(new TopologyNode.Worker(left.worker,
                 new StreamJoinSide<K, V1, V2, VOut>(true, left.isOuter, windows, joiner,
-                        right.store.name(), unmatchedName, times),
+                        right.store, unmatched, times),
                 List.of(left.windowed.name)));
         blueprint.add(new TopologyNode.Worker(right.worker,
                 new StreamJoinSide<K, V2, V1, VOut>(false, right.isOuter, windows,
                         (key, value2, value1) -> joiner.apply(key, value1, value2),
-                        left.store.name(), unmatchedName, times),
+                        left.store, unmatched, times),
                 List.of(right.windowed.name)));
         blueprint.add(new TopologyNode.Worker(
                 merge, Stateless.pass(), List.of(left.worker, right.worker)));
-        blueprint.addStateStore(left.store, left.windowed.name, right.worker);
-        blueprint.addStateStore(right.store, right.windowed.name, left.worker);
-        if (unmatched != null) {
-            blueprint.addStateStore(unmatched, left.worker, right.worker);
-        }
     }
 
     @SuppressWarnings("unchecked")
     private void writeSelfJoin(TopologyDraft blueprint) {
         var same = (ValueJoinerWithKey<K, V1, V1, VOut>) joiner;
-        long retentionMs = windows.size() + windows.gracePeriodMs();
+        long retentionMs = Times.sum(windows.size(), windows.gracePeriodMs());
         blueprint.add(new TopologyNode.Worker(merge,
-                new StreamSelfJoin<>(windows, same, left.store.name(), retentionMs),
-                List.of(left.windowed.name)));
-        blueprint.addStateStore(left.store, left.windowed.name, merge);
+                new StreamSelfJoin<>(windows, same, left.store, retentionMs), List.of(left.windowed.name)));
     }
 
     /// Stores records by their time after they have been joined, so that none meets itself.
-    static <K, V> ProcessorSupplier<K, V, K, V> window(String store) {
-        return () -> new Processor<>() {
+    static <K, V> ProcessorSupplier<K, V, K, V> window(StoreBuilder<?> store) {
+        return new ProcessorSupplier<>() {
+            @Override
+            public Set<StoreBuilder<?>> stores() {
+                return Set.of(store);
+            }
+
+            @Override
+            public Processor<K, V, K, V> get() {
+                return storing(store.name());
+            }
+        };
+    }
+
+    private static <K, V> Processor<K, V, K, V> storing(String store) {
+        return new Processor<>() {
             private ProcessorContext<K, V> next;
             private WindowStore<K, V> records;
 

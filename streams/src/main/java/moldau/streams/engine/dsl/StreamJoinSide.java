@@ -1,8 +1,11 @@
 package moldau.streams.engine.dsl;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import moldau.streams.KeyValue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.JoinWindows;
 import moldau.streams.kstream.ValueJoinerWithKey;
@@ -12,6 +15,7 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
@@ -20,11 +24,11 @@ import moldau.streams.state.WindowStoreIterator;
 ///
 /// @param isOuter whether records of this side without a partner have a result
 /// @param otherStore records of the other side
-/// @param unmatchedStore records of both sides without a partner so far; null for inner joins
+/// @param unmatchedStore records of both sides without a partner so far; null if none of them waits
 record StreamJoinSide<K, VThis, VOther, VOut>(
         boolean isLeft, boolean isOuter, JoinWindows windows,
         ValueJoinerWithKey<? super K, ? super VThis, ? super VOther, ? extends VOut> joiner,
-        String otherStore, String unmatchedStore, JoinTime.Shared times)
+        StoreBuilder<?> otherStore, StoreBuilder<?> unmatchedStore, JoinTime.Shared times)
         implements ProcessorSupplier<K, VThis, K, VOut> {
     private long beforeMs() {
         return isLeft ? windows.beforeMs : windows.afterMs;
@@ -32,6 +36,11 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
 
     private long afterMs() {
         return isLeft ? windows.afterMs : windows.beforeMs;
+    }
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return unmatchedStore == null ? Set.of(otherStore) : new LinkedHashSet<>(List.of(otherStore, unmatchedStore));
     }
 
     @Override
@@ -53,8 +62,8 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
             task = (NodeContext) context;
             time = times.of(context.taskId());
             intervalMs = EmitInterval.OUTER_JOINS.ms(context.appConfigs());
-            others = context.getStateStore(otherStore);
-            unmatched = unmatchedStore == null ? null : context.getStateStore(unmatchedStore);
+            others = context.getStateStore(otherStore.name());
+            unmatched = unmatchedStore == null ? null : context.getStateStore(unmatchedStore.name());
         }
 
         @Override
@@ -72,7 +81,7 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
             if (unmatched != null && timestamp == time.stream) {
                 emitUnmatched(record);
             }
-            long until = Math.max(0, timestamp + afterMs());
+            long until = Math.max(0, Times.sum(timestamp, afterMs()));
             try (WindowStoreIterator<VOther> partners = others.fetch(
                     record.key(), Math.max(0, timestamp - beforeMs()), until)) {
                 if (!partners.hasNext() && isOuter) {
@@ -152,7 +161,7 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
 
         private boolean isOpen(Unmatched.Key<K> waiting) {
             long reach = waiting.isLeft() ? windows.afterMs : windows.beforeMs;
-            return waiting.timestamp() + reach + windows.gracePeriodMs() >= time.stream;
+            return Times.sum(Times.sum(waiting.timestamp(), reach), windows.gracePeriodMs()) >= time.stream;
         }
 
         @SuppressWarnings("unchecked")

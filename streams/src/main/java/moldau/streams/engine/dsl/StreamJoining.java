@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.DslStoreFormat;
+import moldau.streams.engine.store.Times;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.JoinWindows;
 import moldau.streams.kstream.KStream;
@@ -29,13 +31,18 @@ record StreamJoining<K, V1, V2, VOut>(
         JoinWindows windows, StreamJoined<K, V1, V2> asked, boolean isLeft, boolean isRight) {
 
     StreamJoining {
-        Objects.requireNonNull(joiner, "joiner can't be null");
-        Objects.requireNonNull(windows, "windows can't be null");
-        Objects.requireNonNull(asked, "streamJoined can't be null");
+        Objects.requireNonNull(joiner, "joiner is null");
+        Objects.requireNonNull(windows, "windows is null");
+        Objects.requireNonNull(asked, "streamJoined is null");
     }
 
     KStream<K, VOut> join(Flow<K, V1> leftFlow, Flow<K, V2> rightFlow) {
-        Objects.requireNonNull(rightFlow, "otherStream can't be null");
+        Objects.requireNonNull(rightFlow, "otherStream is null");
+        if (asked.thisStoreSupplier() != null && asked.otherStoreSupplier() != null
+                && asked.thisStoreSupplier().name().equals(asked.otherStoreSupplier().name())) {
+            throw new StreamsException("Both sides of a join are to be kept in a store named "
+                    + asked.thisStoreSupplier().name() + ". Give each its own name.");
+        }
         GraphPlace<K, V1> left = leftFlow.forJoin(
                 suffixed("-left"), asked.keySerde(), asked.valueSerde());
         GraphPlace<K, V2> right = rightFlow.forJoin(
@@ -58,13 +65,20 @@ record StreamJoining<K, V1, V2, VOut>(
         ChosenStore rightStore = window(storeName(rightGenerated, rightSuffix),
                 right.valueSerde(), right.keySerde(), asked.otherStoreSupplier());
         StreamJoin.Side leftSide = new StreamJoin.Side(
-                windowed(left, leftWindowed, leftStore.name()),
+                windowed(left, leftWindowed, leftStore),
                 first(suffixed(leftSuffix), leftGenerated), leftStore, isLeft);
         StreamJoin.Side rightSide = new StreamJoin.Side(
-                windowed(right, rightWindowed, rightStore.name()),
+                windowed(right, rightWindowed, rightStore),
                 first(suffixed(rightSuffix), rightGenerated), rightStore, isRight);
-        ChosenStore unmatched = isLeft || isRight
+        ChosenStore unmatched = (isLeft || isRight) && windows.waitsForPartners()
                 ? unmatched(leftGenerated, left, right.valueSerde()) : null;
+        if (asked.storeName() == null) {
+            if (asked.thisStoreSupplier() == null) names.generatedStore(leftStore.name(), asked.loggingEnabled());
+            if (asked.otherStoreSupplier() == null) names.generatedStore(rightStore.name(), asked.loggingEnabled());
+            if (asked.thisStoreSupplier() == null && unmatched != null) {
+                names.generatedStore(unmatched.name(), asked.loggingEnabled());
+            }
+        }
         StreamJoin<K, V1, V2, VOut> part = new StreamJoin<>(
                 leftSide, rightSide, merge, windows, joiner, unmatched);
         GraphStep step = graph.add(List.of(left.step(), right.step()), part.step());
@@ -80,7 +94,7 @@ record StreamJoining<K, V1, V2, VOut>(
         return (asked.storeName() == null ? generated : asked.storeName() + suffix) + "-store";
     }
 
-    private static <K, V> GraphStep windowed(GraphPlace<K, V> place, String name, String store) {
+    private static <K, V> GraphStep windowed(GraphPlace<K, V> place, String name, ChosenStore store) {
         return place.graph().add(place.step(),
                 new GraphStep(name, GraphPlace.worker(name, StreamJoin.window(store))));
     }
@@ -101,7 +115,7 @@ record StreamJoining<K, V1, V2, VOut>(
         if (given != null) {
             check(given);
         }
-        Duration retention = Duration.ofMillis(windows.size() + windows.gracePeriodMs());
+        Duration retention = Duration.ofMillis(retentionMs());
         return new ChosenStore(given != null ? given.name() : name, logging(), false, settings ->
                 Stores.windowStoreBuilder(given != null ? given
                         : suppliers(settings).windowStore(new DslWindowParams(name, retention,
@@ -110,25 +124,38 @@ record StreamJoining<K, V1, V2, VOut>(
                         keySerde, valueSerde));
     }
 
+    private long retentionMs() {
+        return Times.sum(windows.size(), windows.gracePeriodMs());
+    }
+
     private void check(WindowBytesStoreSupplier given) {
         if (!given.retainDuplicates()) {
-            throw new IllegalArgumentException("The StoreSupplier must set retainDuplicates=true,"
-                    + " found retainDuplicates=false");
+            throw new StreamsException("A join keeps all records of a key and time, but store " + given.name()
+                    + " would keep only the last. Let it retain duplicates.");
         }
-        if (given.windowSize() != windows.size()
-                || given.retentionPeriod() != windows.size() + windows.gracePeriodMs()) {
-            throw new IllegalArgumentException("Window settings mismatch. WindowBytesStoreSupplier"
-                    + " settings " + given.name() + " must match JoinWindows settings: " + windows);
+        if (given.windowSize() != windows.size() || given.retentionPeriod() != retentionMs()) {
+            throw new StreamsException("Store " + given.name() + " has windows of " + given.windowSize()
+                    + " ms and keeps them for " + given.retentionPeriod() + " ms. For its join, make that "
+                    + windows.size() + " and " + retentionMs() + " ms.");
         }
+    }
+
+    /// After the store of the left side, if the program brings that.
+    private String unmatchedName(String leftGenerated, Names names) {
+        String suffix = (isRight ? "-outer-shared-join" : "-left-shared-join") + "-store";
+        String number = leftGenerated.substring(leftGenerated.lastIndexOf('-') + 1);
+        String name = asked.storeName() == null ? "KSTREAM-OUTERSHARED-" + number + "-store"
+                : asked.storeName() + suffix;
+        WindowBytesStoreSupplier given = asked.thisStoreSupplier();
+        if (given == null || given.name().isEmpty() || names.areFormer()) return name;
+        names.former().renamed(given.name() + suffix, name);
+        return given.name() + suffix;
     }
 
     /// Keeps records that have no partner yet.
     private ChosenStore unmatched(
             String leftGenerated, GraphPlace<K, V1> left, Serde<V2> rightValueSerde) {
-        String number = leftGenerated.substring(leftGenerated.lastIndexOf('-') + 1);
-        String name = (asked.storeName() == null ? "KSTREAM-OUTERSHARED-" + number
-                : asked.storeName() + (isRight ? "-outer-shared-join" : "-left-shared-join"))
-                + "-store";
+        String name = unmatchedName(leftGenerated, left.names());
         return new ChosenStore(name, logging(), false, settings -> {
             boolean inMemory = asked.dslStoreSuppliers() == null
                     && asked.thisStoreSupplier() != null

@@ -1,6 +1,8 @@
 package moldau.streams.engine.dsl;
 
+import java.util.Set;
 import moldau.streams.KeyValue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.JoinWindows;
 import moldau.streams.kstream.ValueJoinerWithKey;
@@ -8,6 +10,7 @@ import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
+import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
@@ -19,7 +22,12 @@ import moldau.streams.state.WindowStoreIterator;
 record StreamSelfJoin<K, V, VOut>(
         JoinWindows windows,
         ValueJoinerWithKey<? super K, ? super V, ? super V, ? extends VOut> joiner,
-        String store, long retentionMs) implements ProcessorSupplier<K, V, K, VOut> {
+        StoreBuilder<?> store, long retentionMs) implements ProcessorSupplier<K, V, K, VOut> {
+
+    @Override
+    public Set<StoreBuilder<?>> stores() {
+        return Set.of(store);
+    }
 
     @Override
     public Processor<K, V, K, VOut> get() {
@@ -34,7 +42,7 @@ record StreamSelfJoin<K, V, VOut>(
         @Override
         public void init(ProcessorContext<K, VOut> context) {
             next = context;
-            records = context.getStateStore(store);
+            records = context.getStateStore(store.name());
         }
 
         @Override
@@ -72,7 +80,7 @@ record StreamSelfJoin<K, V, VOut>(
 
         private WindowStoreIterator<V> around(Record<K, V> record, long beforeMs, long afterMs) {
             return records.fetch(record.key(), Math.max(0, record.timestamp() - beforeMs),
-                    Math.max(0, record.timestamp() + afterMs));
+                    Math.max(0, Times.sum(record.timestamp(), afterMs)));
         }
 
         private void emit(Record<K, V> record, V left, V right, long otherTimestamp) {

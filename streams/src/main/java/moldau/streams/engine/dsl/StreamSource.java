@@ -40,9 +40,9 @@ record StreamSource(String name, Set<String> topics, Pattern pattern, Consumed<?
     /// Checks that one source can read for both.
     void checkMergeable(StreamSource other) {
         if (!Objects.equals(consumed.resetPolicy(), other.consumed.resetPolicy())) {
-            throw new TopologyException("Can't configure different offset reset policies on the"
-                    + " same input topic(s): " + name + " and " + other.name + " read "
-                    + (pattern == null ? topics : pattern));
+            throw new TopologyException(name + " and " + other.name + " both read "
+                    + (pattern == null ? topics : pattern) + ", but would begin at different offsets. Give them the"
+                    + " same AutoOffsetReset.");
         }
     }
 }

@@ -35,7 +35,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     private Waiting<K, V> waiting;
 
     /// How long records wait, and where.
-    private record Waiting<K, V>(long graceMs, StoreBuilder<WaitingRecords<K, V>> store) {
+    private record Waiting<K, V>(long graceMs, Rows<?, ?> table, StoreBuilder<WaitingRecords<K, V>> store) {
     }
 
     /// @param isLeft whether records without a row have a result
@@ -53,15 +53,29 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     }
 
     /// Lets records wait for the table, which may be behind but knows how it was at their time.
-    void waits(Duration grace, Rows<?, ?> table, Serde<K> keySerde, Serde<V> valueSerde) {
-        if (!table.isVersioned()) {
-            throw new IllegalArgumentException(
-                    "KTable must be versioned to use a grace period in a stream table join.");
-        }
+    ///
+    /// @return the name of the store in which they wait
+    String waits(Duration grace, Rows<?, ?> table, Serde<K> keySerde, Serde<V> valueSerde) {
+        if (!table.inheritsVersions()) needVersions(table);
         String store = name + "-Buffer";
-        waiting = new Waiting<>(grace.toMillis(), new StoreBuild<>(store, Changelog.COMPACTED,
-                build -> new WaitingRecords<>(
-                        store, build.loggingEnabled(), keySerde, valueSerde)));
+        waiting = new Waiting<>(grace.toMillis(), table, new StoreBuild<>(store, Changelog.COMPACTED,
+                build -> new WaitingRecords<>(store, build.loggingEnabled(), keySerde, valueSerde)));
+        return store;
+    }
+
+    private void needVersions(Rows<?, ?> table) {
+        if (!table.isVersioned()) {
+            throw new IllegalArgumentException("Records wait for the table of " + name + ", which must then know how"
+                    + " it was at their time. Give it a versioned store, or leave the grace period out.");
+        }
+    }
+
+    private void needHistory(StoreBuilder<?> store) {
+        if (store instanceof ChosenStore chosen && chosen.isVersioned() && chosen.historyMs() < waiting.graceMs) {
+            throw new IllegalArgumentException("Records wait " + waiting.graceMs + " ms for the table of " + name
+                    + ", but store " + store.name() + " keeps versions for " + chosen.historyMs()
+                    + " ms only. Lengthen its history, or shorten the grace period.");
+        }
     }
 
     @Override
@@ -75,6 +89,10 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
 
     @Override
     public void write(TopologyDraft blueprint, List<String> parents) {
+        if (waiting != null) {
+            needVersions(waiting.table);
+            rows.stores().forEach(store -> needHistory(blueprint.store(store)));
+        }
         blueprint.add(new TopologyNode.Worker(name, this, parents));
         rows.stores().forEach(store -> blueprint.connect(name, store));
     }

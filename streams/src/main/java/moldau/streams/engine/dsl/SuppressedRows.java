@@ -63,9 +63,7 @@ final class SuppressedRows<K, V>
 
     static <K, V> SuppressedRows<K, V> of(
             Suppression<? super K> asked, GraphPlace<K, V> at, Rows<K, V> above, String storeName) {
-        if (above.isVersioned()) {
-            throw new TopologyException("suppress() is only supported for non-versioned KTables");
-        }
+        if (!above.inheritsVersions()) refuseVersions(above);
         long waitingMs = asked.finalResults()
                 ? at.step().closesAfter() : asked.waiting().toMillis();
         Limits limits = Limits.of(asked);
@@ -78,6 +76,25 @@ final class SuppressedRows<K, V>
         return new SuppressedRows<>(above, storeName, waitingMs, asked.finalResults(), limits,
                 limits.topicConfig == null ? store.withLoggingDisabled()
                         : store.withLoggingEnabled(limits.topicConfig));
+    }
+
+    private static void refuseVersions(Rows<?, ?> above) {
+        if (above.isVersioned()) {
+            throw new TopologyException("Updates of a table with versions cannot be held back: each is part of its"
+                    + " history. Give the table a store without versions before suppress().");
+        }
+    }
+
+    boolean isLogged() {
+        return store.loggingEnabled();
+    }
+
+    /// Checks what is known only when the topology is built.
+    GraphStep.Part part(String name) {
+        return (draft, parents) -> {
+            refuseVersions(above);
+            GraphPlace.worker(name, this).write(draft, parents);
+        };
     }
 
     @Override
@@ -165,7 +182,7 @@ final class SuppressedRows<K, V>
             buffer.takeWhile(() -> buffer.oldestTime() <= streamTime - waitingMs, this::emit);
             if (isOverLimits()) {
                 if (limits.isStrict) {
-                    throw new StreamsException(storeName + " buffer exceeded its max capacity:"
+                    throw new StreamsException("The buffer " + storeName + " is full:"
                             + " it has " + buffer.count() + " of " + limits.recordsMax
                             + " records and " + buffer.size() + " of " + limits.bytesMax
                             + " bytes. Give it more, or let it emit early.");

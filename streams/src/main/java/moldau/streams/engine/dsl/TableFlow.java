@@ -38,7 +38,7 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
     }
 
     private static void needed(Object given, String parameter) {
-        Objects.requireNonNull(given, () -> parameter + " can't be null");
+        Objects.requireNonNull(given, () -> parameter + " is null");
     }
 
     private <VR, R extends Rows<K, VR> & ConnectedStoreProvider> TableFlow<K, VR> then(
@@ -53,9 +53,20 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> asked, String prefix,
             Serde<VR> valueSerde) {
         needed(asked, "materialized");
-        String name = at.names().store(asked.storeName(), prefix);
-        return asked.storeName() == null ? null : ChosenStores.rows(
-                name, asked, first(asked.keySerde(), at.keySerde()), valueSerde);
+        if (asked.storeName() == null) {
+            at.names().store(prefix);
+            return null;
+        }
+        return ChosenStores.rows(asked.storeName(), asked, first(asked.keySerde(), at.keySerde()), valueSerde);
+    }
+
+    /// The store of a join, which is there even if the program gave it no name.
+    private <VR> ChosenStore joinStore(Materialized<K, VR, KeyValueStore<Bytes, byte[]>> asked) {
+        needed(asked, "materialized");
+        if (at.names().areFormer()) return store(asked, "KTABLE-MERGE-", asked.valueSerde());
+        String name = at.names().store(asked, "KTABLE-MERGE-");
+        if (asked.storeName() == null) at.names().former().added(name);
+        return ChosenStores.rows(name, asked, first(asked.keySerde(), at.keySerde()), asked.valueSerde());
     }
 
     @Override
@@ -134,8 +145,11 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized, Named named,
             String... stateStoreNames) {
-        return transformValues(supplier,
-                store(materialized, "KTABLE-TRANSFORMVALUES-", materialized.valueSerde()), named,
+        needed(materialized, "materialized");
+        ChosenStore store = null;
+        if (materialized.storeName() == null) at.names().skipFormerly();
+        else store = store(materialized, "KTABLE-TRANSFORMVALUES-", materialized.valueSerde());
+        return transformValues(supplier, store, named,
                 stateStoreNames, first(materialized.keySerde(), at.keySerde()),
                 materialized.valueSerde());
     }
@@ -167,19 +181,31 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
     @Override
     public <KR> KStream<KR, V> toStream(
             KeyValueMapper<? super K, ? super V, ? extends KR> mapper, Named named) {
-        return toStream().selectKey(mapper, named);
+        if (at.names().areFormer()) return toStream().selectKey(mapper, named);
+        Flow<KR, V> keyed = (Flow<KR, V>) toStream(named).<KR>selectKey(mapper);
+        if (named.name() != null) {
+            // A join below calls its topic after the processor that changes the keys.
+            at.names().former().renamed(keyed.at().name() + "-repartition", named.name() + "-repartition");
+        }
+        return keyed;
     }
 
     @Override
     public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
         needed(suppressed, "suppressed");
-        Suppression<? super K> asked = (Suppression<? super K>) suppressed;
+        if (!(suppressed instanceof Suppression<? super K> asked)) {
+            throw new IllegalArgumentException(suppressed.getClass().getName() + " cannot be obeyed. Use what"
+                    + " Suppressed.untilWindowCloses or untilTimeLimit gives.");
+        }
         String name = asked.name() != null
                 ? asked.name() : at.names().processor("KTABLE-SUPPRESS-");
         String store = asked.name() != null
                 ? asked.name() + "-store" : at.names().store("KTABLE-SUPPRESS-");
         SuppressedRows<K, V> made = SuppressedRows.of(asked, at, rows, store);
-        return then(name, made, at.keySerde(), at.valueSerde(), null);
+        if (asked.name() == null && made.isLogged()) at.names().generatedStore(store, true);
+        GraphStep step = at.graph().add(at.step(), new GraphStep(name, made.part(name)));
+        return new TableFlow<>(
+                new GraphPlace<>(at.graph(), step, name, at.sources(), at.keySerde(), at.valueSerde()), null, made);
     }
 
     @Override
@@ -208,7 +234,7 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
         return join(other, new TableJoin<V, VO, VR>(joiner, false, false), named, materialized,
-                store(materialized, "KTABLE-MERGE-", materialized.valueSerde()));
+                joinStore(materialized));
     }
 
     @Override
@@ -223,7 +249,7 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
         return join(other, new TableJoin<V, VO, VR>(joiner, false, true), named, materialized,
-                store(materialized, "KTABLE-MERGE-", materialized.valueSerde()));
+                joinStore(materialized));
     }
 
     @Override
@@ -238,7 +264,7 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
         return join(other, new TableJoin<V, VO, VR>(joiner, true, true), named, materialized,
-                store(materialized, "KTABLE-MERGE-", materialized.valueSerde()));
+                joinStore(materialized));
     }
 
     private <VO, VR> KTable<K, VR> join(

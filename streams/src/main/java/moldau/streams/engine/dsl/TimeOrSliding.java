@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.util.Objects;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.store.Times;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.SlidingWindows;
@@ -32,11 +33,11 @@ sealed interface TimeOrSliding {
     }
 
     static TimeOrSliding of(Windows<?> windows) {
-        return new Time(Objects.requireNonNull(windows, "windows can't be null"));
+        return new Time(Objects.requireNonNull(windows, "windows is null"));
     }
 
     static TimeOrSliding of(SlidingWindows windows) {
-        return new Sliding(Objects.requireNonNull(windows, "windows can't be null"));
+        return new Sliding(Objects.requireNonNull(windows, "windows is null"));
     }
 
     private static boolean whenClosed(EmitStrategy strategy) {
@@ -56,7 +57,7 @@ sealed interface TimeOrSliding {
                 String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
                 EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
             return ChosenStores.windows(name, asked, new ChosenStores.Windowing(windows.size(),
-                    windows.size() + graceMs(), false, emitStrategy), keySerde, valueSerde);
+                    Times.sum(windows.size(), graceMs()), false, emitStrategy), keySerde, valueSerde);
         }
 
         @Override
@@ -84,7 +85,7 @@ sealed interface TimeOrSliding {
                 String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
                 EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
             return ChosenStores.windows(name, asked, new ChosenStores.Windowing(sizeMs(),
-                    2 * sizeMs() + graceMs(), true, emitStrategy), keySerde, valueSerde);
+                    Times.sum(Times.sum(sizeMs(), sizeMs()), graceMs()), true, emitStrategy), keySerde, valueSerde);
         }
 
         @Override

@@ -49,6 +49,11 @@ final class TransformedRows<K, V, VR>
     }
 
     @Override
+    public boolean inheritsVersions() {
+        return store == null;
+    }
+
+    @Override
     public Set<StoreBuilder<?>> stores() {
         Set<StoreBuilder<?>> all = new HashSet<>();
         if (supplier.stores() != null) {

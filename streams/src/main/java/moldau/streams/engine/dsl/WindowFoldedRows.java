@@ -84,9 +84,9 @@ final class WindowFoldedRows<K, V, A>
             streamTime = Math.max(streamTime, timestamp);
             long closeTime = streamTime - windows.gracePeriodMs();
             if (windows instanceof TimeWindows aligned) {
-                for (long start = aligned.firstStart(timestamp); start <= timestamp;
+                for (long start = aligned.firstStart(timestamp); start >= 0 && start <= timestamp;
                         start += aligned.advanceMs) {
-                    add(record, new TimeWindow(start, start + aligned.sizeMs), closeTime);
+                    add(record, TimeWindow.ofSize(start, aligned.sizeMs), closeTime);
                 }
             } else {
                 for (Map.Entry<Long, ? extends Window> each

@@ -1,6 +1,7 @@
 package moldau.streams.engine.dsl;
 
 import moldau.streams.KeyValue;
+import moldau.streams.engine.store.Times;
 import moldau.streams.kstream.Window;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.api.ProcessorContext;
@@ -43,7 +44,7 @@ final class WindowResults<K, A> {
         if (closing == null || !closing.isDue(closeTime)) {
             return;
         }
-        long lastStart = closeTime - sizeMs - (endIsPart ? 1 : 0);
+        long lastStart = Times.sum(Times.sum(closeTime, -sizeMs), endIsPart ? -1 : 0);
         if (lastStart < 0) {
             return;
         }

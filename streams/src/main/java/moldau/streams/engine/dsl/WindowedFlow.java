@@ -34,15 +34,21 @@ final class WindowedFlow<K, V> implements TimeWindowedKStream<K, V> {
         if (windows.sizeMs() == Long.MAX_VALUE
                 && emitStrategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE) {
             throw new IllegalArgumentException(
-                    "ON_WINDOW_CLOSE emit strategy cannot be used for unlimited windows");
+                    "An unlimited window never closes, so that no result would come. Emit on updates.");
         }
         this.emitStrategy = emitStrategy;
         return this;
     }
 
     @Override
+    public KTable<Windowed<K>, Long> count(Named named) {
+        return fold(Fold.count(), "AGGREGATE", named, Materialized.with(null, null), Serdes.Long());
+    }
+
+    @Override
     public KTable<Windowed<K>, Long> count(
             Named named, Materialized<K, Long, WindowStore<Bytes, byte[]>> materialized) {
+        if (windows instanceof TimeOrSliding.Time) group.at().names().skipBeforeCount(materialized);
         return fold(Fold.count(), "AGGREGATE", named, materialized, Serdes.Long());
     }
 
@@ -50,7 +56,7 @@ final class WindowedFlow<K, V> implements TimeWindowedKStream<K, V> {
     public KTable<Windowed<K>, V> reduce(
             Reducer<V> reducer, Named named,
             Materialized<K, V, WindowStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(reducer, "reducer is null");
         return fold(Fold.of(reducer), "REDUCE", named, materialized, group.at().valueSerde());
     }
 
@@ -58,25 +64,26 @@ final class WindowedFlow<K, V> implements TimeWindowedKStream<K, V> {
     public <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Named named, Materialized<K, VOut, WindowStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(initializer, "initializer can't be null");
-        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(initializer, "initializer is null");
+        Objects.requireNonNull(aggregator, "aggregator is null");
         return fold(Fold.of(initializer, aggregator), "AGGREGATE", named, materialized, null);
     }
 
     private <A> KTable<Windowed<K>, A> fold(
             Fold<K, V, A> fold, String kind, Named named,
             Materialized<K, A, WindowStore<Bytes, byte[]>> asked, Serde<A> valueSerde) {
-        Objects.requireNonNull(named, "named can't be null");
-        Objects.requireNonNull(asked, "materialized can't be null");
+        Objects.requireNonNull(named, "named is null");
+        Objects.requireNonNull(asked, "materialized is null");
         GraphPlace<K, V> at = group.at();
         String prefix = "KSTREAM-" + kind + "-";
         Serde<K> keys = first(asked.keySerde(), at.keySerde());
         Serde<A> values = first(asked.valueSerde(), valueSerde);
-        String store = at.names().store(asked.storeName(), prefix);
+        String store = at.names().store(asked, prefix);
         String name = at.names().processor(named, prefix);
         TimeOrSliding.WindowedRows<K, A> rows = windows.rows(fold, emitStrategy,
                 windows.store(store, asked, emitStrategy, keys, values));
-        GraphPlace<Windowed<K>, A> place = group.gathered(store).then(name, GraphStep.Effect.NONE, rows,
+        GraphPlace<Windowed<K>, A> place = group.gathered(store, asked.storeName() != null).then(name,
+                GraphStep.Effect.NONE, rows,
                 keys == null ? null : new WindowedSerdes.TimeWindowedSerde<>(
                         keys, windows.sizeMs()),
                 values);

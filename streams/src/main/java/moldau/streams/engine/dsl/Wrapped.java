@@ -41,6 +41,11 @@ final class Wrapped {
         public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
             serde.defaults(keySerde, valueSerde);
         }
+
+        @Override
+        public void application(String applicationId) {
+            serde.application(applicationId);
+        }
     }
 
     /// @param serde that is told the defaults
@@ -59,6 +64,11 @@ final class Wrapped {
         @Override
         public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
             serde.defaults(keySerde, valueSerde);
+        }
+
+        @Override
+        public void application(String applicationId) {
+            serde.application(applicationId);
         }
     }
 

@@ -137,6 +137,11 @@ final class Application implements AutoCloseable {
         return draft.plan(config, clusterTopics);
     }
 
+    /// Asked before internal topics are made: state under other names would be left behind.
+    void checkStateIsFound(Collection<String> clusterTopics) {
+        draft.checkStateIsFound(config, clusterTopics);
+    }
+
     /// As above, on the topics that the group has given to tasks of this instance.
     synchronized TopologyPlan planFor(
             Map<TaskId, Set<TopicPartition>> active, Map<TaskId, Set<TopicPartition>> standby) {

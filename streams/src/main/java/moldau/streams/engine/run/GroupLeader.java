@@ -74,6 +74,7 @@ final class GroupLeader {
 
     private Assignor.Plan assign(AssignmentRound round) {
         Map<String, Integer> known = application.topics().partitions();
+        application.checkStateIsFound(known.keySet());
         TopologyPlan plan = application.plan(known.keySet());
         TaskLayout layout = new TaskLayout(plan, known);
         application.topics().prepare(layout.internalTopics(application.windowRetentionMs()));

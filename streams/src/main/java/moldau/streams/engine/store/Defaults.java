@@ -17,6 +17,7 @@ final class Defaults {
         }
         if (serde instanceof TakesDefaults wrapping) {
             wrapping.defaults(context.keySerde(), context.valueSerde());
+            wrapping.application(context.applicationId());
         }
         @SuppressWarnings("unchecked")
         Serde<T> typed = (Serde<T>) serde;

@@ -72,7 +72,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
 
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         DiskBase segment = segments.find(sessionEndTime);
         Windowed<Bytes> session =
                 new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime));
@@ -132,7 +132,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         return found(key, key, earliestSessionEndTime, Long.MAX_VALUE, latestSessionStartTime,
                 false);
     }
@@ -140,7 +140,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         return found(key, key, earliestSessionEndTime, Long.MAX_VALUE, latestSessionStartTime,
                 true);
     }

@@ -281,17 +281,17 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
-        throw new UnsupportedOperationException("Versioned key-value stores do not support range");
+        throw new UnsupportedOperationException("Versions are found by their key, not by ranges.");
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> all() {
-        throw new UnsupportedOperationException("Versioned key-value stores do not support all()");
+        throw new UnsupportedOperationException("Versions are found by their key, and cannot be listed.");
     }
 
     private static UnsupportedOperationException byTime() {
         return new UnsupportedOperationException(
-                "Versioned key-value stores need a timestamp with each change");
+                "Each change of a store with versions needs its time.");
     }
 
     @Override

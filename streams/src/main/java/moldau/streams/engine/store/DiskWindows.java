@@ -75,7 +75,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
 
     @Override
     public byte[] fetch(Bytes key, long time) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         DiskBase segment = segments.find(time);
         if (segment == null) return null;
         if (byTime) return segment.get(TimeFirst.window(key, time, 0));
@@ -97,7 +97,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
 
     private WindowStoreIterator<byte[]> fetch(
             Bytes key, long timeFrom, long timeTo, boolean backwards) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         long from = Math.max(Math.max(timeFrom, segments.live()), 0);
         if (timeTo < from) return WindowValues.NONE;
         if (traits.order() == Supplied.Order.BY_TIME) {

@@ -20,7 +20,7 @@ public final class KeyValuesView<K, V> implements ReadOnlyKeyValueStore<K, V> {
 
     @Override
     public V get(K key) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         return elements.view(partitions.first(store -> store.get(key)));
     }
 

@@ -34,7 +34,7 @@ final class Keys<K> {
     }
 
     Bytes write(K key) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         // A record's key is looked up, and then written: once is enough.
         Written known = last;
         if (known.key == key) return known.bytes;
@@ -45,7 +45,7 @@ final class Keys<K> {
 
     /// For stores that keep the headers which a serializer adds: it is asked each time.
     Bytes write(K key, Headers headers) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         return Bytes.wrap(serializer.serialize(topic, headers, key));
     }
 

@@ -62,7 +62,7 @@ final class MemorySessions implements SessionStore<Bytes, byte[]> {
 
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         return entries.get(key, sessionEndTime, sessionStartTime);
     }
 
@@ -80,7 +80,7 @@ final class MemorySessions implements SessionStore<Bytes, byte[]> {
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> one(
             Bytes key, long earliestEnd, long latestStart, boolean backwards) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         Timeline.Part part = entries.part(key, earliestEnd, Long.MAX_VALUE);
         List<KeyValue<Windowed<Bytes>, byte[]>> found = new ArrayList<>();
         for (int i = 0; part != null && i < part.firsts().length; i++) {

@@ -62,7 +62,7 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]> {
 
     @Override
     public byte[] fetch(Bytes key, long time) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         if (!duplicates) return entries.get(key, time, 0);
         Timeline.Part part = entries.part(key, time, time);
         return part == null || part.values().length == 0 ? null : part.values()[0];
@@ -80,7 +80,7 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]> {
 
     private WindowStoreIterator<byte[]> fetch(
             Bytes key, long timeFrom, long timeTo, boolean backwards) {
-        Objects.requireNonNull(key, "key cannot be null");
+        Objects.requireNonNull(key, "key is null");
         Timeline.Part part = timeTo < timeFrom ? null : entries.part(key, timeFrom, timeTo);
         return part == null ? WindowValues.NONE
                 : new WindowValues(part.firsts(), part.values(), backwards);

@@ -15,9 +15,8 @@ final class Ranges {
     /// always that of the keys: negative numbers come last.
     static boolean isEmpty(Bytes from, Bytes to) {
         if (from == null || to == null || from.compareTo(to) <= 0) return false;
-        LOG.warn("Returning an empty iterator: the first key of a range has larger bytes than the"
-                + " last one. This may be due to range arguments in the wrong order, or to a serde"
-                + " that does not keep the order of keys, as those of negative numbers.");
+        LOG.warn("A range is empty, as its first key has larger bytes than its last. Either the two are swapped, or"
+                + " their bytes have another order than they, as those of negative numbers do.");
         return true;
     }
 

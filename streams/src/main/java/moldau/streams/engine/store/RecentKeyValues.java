@@ -87,12 +87,12 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
-        throw new UnsupportedOperationException("Stores.lruMap() does not support range().");
+        throw new UnsupportedOperationException("A store of Stores.lruMap() has no ranges.");
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> all() {
-        throw new UnsupportedOperationException("Stores.lruMap() does not support all().");
+        throw new UnsupportedOperationException("A store of Stores.lruMap() cannot be listed.");
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class StoreBuild<T extends StateStore> implements StoreBuilder<T> {
 
     /// @param build makes a new store with the layers that [#caching] and [#loggingEnabled] say
     public StoreBuild(String name, Changelog changelog, Function<StoreBuild<T>, T> build) {
-        this.name = Objects.requireNonNull(name, "name cannot be null");
+        this.name = Objects.requireNonNull(name, "name is null");
         this.changelog = changelog;
         this.build = build;
     }

@@ -8,4 +8,7 @@ public interface TakesDefaults {
     /// @param keySerde null if none is set
     /// @param valueSerde null if none is set
     void defaults(Serde<?> keySerde, Serde<?> valueSerde);
+
+    /// Is told with the defaults which application it works for.
+    default void application(String applicationId) {}
 }

@@ -165,8 +165,8 @@ class TypedKeyValues<K, E, V>
     @Override
     public <PS extends Serializer<P>, P> KeyValueIterator<K, E> prefixScan(
             P prefix, PS prefixKeySerializer) {
-        Objects.requireNonNull(prefix, "prefix cannot be null");
-        Objects.requireNonNull(prefixKeySerializer, "prefixKeySerializer cannot be null");
+        Objects.requireNonNull(prefix, "prefix is null");
+        Objects.requireNonNull(prefixKeySerializer, "prefixKeySerializer is null");
         return typed(inner.prefixScan(prefix, prefixKeySerializer));
     }
 

@@ -71,7 +71,7 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
 
     /// @param headers null for stores that keep none
     private Windowed<Bytes> bytes(Windowed<K> session, Headers headers) {
-        Objects.requireNonNull(session, "sessionKey can't be null");
+        Objects.requireNonNull(session, "sessionKey is null");
         return new Windowed<>(headers == null ? keys.write(session.key()) : keys.write(session.key(), headers),
                 session.window());
     }

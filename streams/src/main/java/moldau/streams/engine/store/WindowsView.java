@@ -24,7 +24,7 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
 
     @Override
     public V fetch(K key, long time) {
-        Objects.requireNonNull(key, "key can't be null");
+        Objects.requireNonNull(key, "key is null");
         return elements.view(partitions.first(store -> store.fetch(key, time)));
     }
 
@@ -45,13 +45,13 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
 
     @Override
     public WindowStoreIterator<V> fetch(K key, Instant timeFrom, Instant timeTo) {
-        Objects.requireNonNull(key, "key can't be null");
+        Objects.requireNonNull(key, "key is null");
         return one(store -> store.fetch(key, timeFrom, timeTo));
     }
 
     @Override
     public WindowStoreIterator<V> backwardFetch(K key, Instant timeFrom, Instant timeTo) {
-        Objects.requireNonNull(key, "key can't be null");
+        Objects.requireNonNull(key, "key is null");
         return one(store -> store.backwardFetch(key, timeFrom, timeTo));
     }
 

@@ -2,19 +2,20 @@ package moldau.streams.engine.task;
 
 import java.util.List;
 import java.util.Objects;
-import moldau.client.common.header.Headers;
+import java.util.Set;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.errors.DeserializationExceptionHandler;
-import moldau.streams.errors.ErrorHandlerContext;
+import moldau.streams.errors.LogAndContinueExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
-import moldau.streams.processor.TaskId;
 import moldau.streams.processor.api.Record;
 
 /// Asks the handlers what to do, does it, and sends what they want on a dead-letter topic.
 final class Failures {
+    private static final String NO_ANSWER = "The handler answered null, not what to do.";
+
     private final StreamTask task;
     private final DeserializationExceptionHandler deserialization;
     private final ProcessingExceptionHandler processing;
@@ -28,50 +29,11 @@ final class Failures {
     }
 
     static String type(Object value) {
-        return value == null ? "unknown because it is null" : value.getClass().getName();
+        return value == null ? "null" : value.getClass().getName();
     }
 
-    /// Where it happened, for handlers.
-    private record Place(RecordOrigin origin, String processorNodeId, TaskId taskId)
-            implements ErrorHandlerContext {
-        @Override
-        public String topic() {
-            return origin.topic();
-        }
-
-        @Override
-        public int partition() {
-            return origin.partition();
-        }
-
-        @Override
-        public long offset() {
-            return origin.offset();
-        }
-
-        @Override
-        public Headers headers() {
-            return origin.headers();
-        }
-
-        @Override
-        public long timestamp() {
-            return origin.timestamp();
-        }
-
-        @Override
-        public byte[] sourceRawKey() {
-            return origin.sourceRawKey();
-        }
-
-        @Override
-        public byte[] sourceRawValue() {
-            return origin.sourceRawValue();
-        }
-    }
-
-    private Place place(String node) {
-        return new Place(task.now.origin(), node, task.id());
+    private FailureSite place(String node) {
+        return new FailureSite(task.now.origin(), node, task.id(), null);
     }
 
     /// A record could not be read. Returns if it is to be dropped.
@@ -81,19 +43,18 @@ final class Failures {
                 raw.headers(), raw.key(), raw.value());
         DeserializationExceptionHandler.Response response;
         try {
-            Place place = new Place(origin, source, task.id());
+            FailureSite place = new FailureSite(origin, source, task.id(), new WorkContext(source, task, Set.of()));
             response = Objects.requireNonNull(deserialization.handleError(place, raw, thrown),
-                    "Invalid DeserializationExceptionHandler response.");
+                    NO_ANSWER);
         } catch (RuntimeException fatal) {
             throw new Failed("The deserialization exception handler failed for " + at(origin),
                     fatal);
         }
         send(response.deadLetterQueueRecords());
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
-            throw new Failed("Deserialization exception handler is set to fail upon a"
-                    + " deserialization error, at " + at(origin) + ". If you would rather have the"
-                    + " streaming pipeline continue after a deserialization error, please set the"
-                    + " deserialization.exception.handler appropriately.", thrown);
+            throw new Failed("The record at " + at(origin) + " cannot be read. To skip such records, set "
+                    + StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG + " to "
+                    + LogAndContinueExceptionHandler.class.getName() + ".", thrown);
         }
         task.meters.dropped();
     }
@@ -102,19 +63,19 @@ final class Failures {
     ///
     /// @param record null if it was a punctuator
     void processing(String node, Record<?, ?> record, RuntimeException thrown) {
-        Place place = place(node);
+        FailureSite place = place(node);
         ProcessingExceptionHandler.Response response;
         try {
             response = Objects.requireNonNull(processing.handleError(place, record, thrown),
-                    "Invalid ProcessingExceptionHandler response.");
+                    NO_ANSWER);
         } catch (RuntimeException fatal) {
-            throw new Failed("The processing exception handler failed for " + at(place.origin),
+            throw new Failed("The processing exception handler failed for " + at(place.origin()),
                     fatal);
         }
         send(response.deadLetterQueueRecords());
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
-            throw new Failed("Exception caught in process. taskId=" + task.id() + ", processor="
-                    + node + ", " + at(place.origin), thrown);
+            throw new Failed("Processor " + node + " of task " + task.id() + " failed on the record at "
+                    + at(place.origin()), thrown);
         }
         task.meters.dropped();
     }
@@ -122,21 +83,20 @@ final class Failures {
     /// A result could not be made bytes. Returns if it is to be dropped.
     void writing(String sink, ProducerRecord<?, ?> record, RuntimeException thrown,
             ProductionExceptionHandler.SerializationExceptionOrigin origin) {
-        Place place = place(sink);
+        FailureSite place = place(sink);
         ProductionExceptionHandler.Response response;
         try {
             response = Objects.requireNonNull(
                     production.handleSerializationError(place, record, thrown, origin),
-                    "Invalid ProductionExceptionHandler response.");
+                    NO_ANSWER);
         } catch (RuntimeException fatal) {
             throw new Failed("The production exception handler failed for a record to topic "
                     + record.topic(), fatal);
         }
         send(response.deadLetterQueueRecords());
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
-            throw new Failed("Unable to serialize record. ProducerRecord(topic=[" + record.topic()
-                    + "], partition=[" + record.partition() + "], timestamp=[" + record.timestamp()
-                    + "])", thrown);
+            throw new Failed("Sink " + sink + " cannot make bytes of a record for topic " + record.topic()
+                    + ", of time " + record.timestamp(), thrown);
         }
         task.meters.dropped();
     }

@@ -128,7 +128,7 @@ final class PartitionInput {
         } catch (StreamsException own) {
             throw own;
         } catch (RuntimeException thrown) {
-            throw new StreamsException("Fatal user code error in TimestampExtractor callback for"
+            throw new StreamsException(extractor.getClass().getName() + " failed to find the time of"
                     + " record " + record.topic() + "-" + record.partition() + " offset "
                     + record.offset(), thrown);
         }

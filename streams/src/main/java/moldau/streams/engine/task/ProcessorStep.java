@@ -1,6 +1,7 @@
 package moldau.streams.engine.task;
 
 import moldau.streams.engine.topology.TopologyNode;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.errors.TopologyException;
@@ -39,7 +40,11 @@ final class ProcessorStep extends TaskStep {
     }
 
     void init() {
-        processor.init(context);
+        try {
+            processor.init(context);
+        } catch (RuntimeException thrown) {
+            throw failed("start", thrown);
+        }
     }
 
     @Override
@@ -61,7 +66,17 @@ final class ProcessorStep extends TaskStep {
 
     @Override
     void close() {
-        processor.close();
+        try {
+            processor.close();
+        } catch (RuntimeException thrown) {
+            throw failed("close", thrown);
+        }
+    }
+
+    /// What the library itself has to say goes on as it is: whoever runs the task acts by its class.
+    private StreamsException failed(String deed, RuntimeException thrown) {
+        return thrown instanceof StreamsException own ? own
+                : new StreamsException("Processor " + name + " could not " + deed + ": " + thrown, thrown);
     }
 
     private record FixedKey(FixedKeyProcessor<Object, Object, Object> processor)

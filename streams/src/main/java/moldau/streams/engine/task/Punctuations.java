@@ -71,7 +71,7 @@ final class Punctuations {
         long intervalMs = interval.toMillis();
         if (intervalMs < 1) {
             throw new IllegalArgumentException(
-                    "The minimum supported scheduling interval is 1 millisecond.");
+                    "Punctuators are called every 1 ms or less often, not every " + interval);
         }
         return intervalMs;
     }

@@ -53,8 +53,11 @@ final class TaskStores implements StoreContext {
         this.task = task;
         this.sub = sub;
         this.around = around;
-        this.keySerde = around.config().defaultKeySerde();
-        this.valueSerde = around.config().defaultValueSerde();
+        StreamsConfig config = around.config();
+        this.keySerde = config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null
+                : config.defaultKeySerde();
+        this.valueSerde = config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null ? null
+                : config.defaultValueSerde();
         this.directory = new File(
                 around.directory(), sub.id() == TopologyPlan.GLOBALS ? "global" : task.id().toString());
     }
@@ -105,7 +108,7 @@ final class TaskStores implements StoreContext {
                 new Restoring(ValueLayout.of(store), stateRestoreCallback, commitCallback));
         if (before != null) {
             throw new IllegalArgumentException(
-                    "Store " + store.name() + " has already been registered.");
+                    "Store " + store.name() + " registers twice. Its init() is to do that once.");
         }
     }
 
@@ -310,7 +313,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public Map<String, Object> appConfigs() {
-        return around.config().originals();
+        return around.config().appConfigs();
     }
 
     @Override

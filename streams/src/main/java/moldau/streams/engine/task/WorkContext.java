@@ -3,6 +3,7 @@ package moldau.streams.engine.task;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +76,8 @@ final class WorkContext implements ProcessorContext<Object, Object>,
         for (TaskStep child : children) {
             if (child.name.equals(childName)) return child;
         }
-        throw new StreamsException("Unknown downstream node: " + childName
-                + " either does not exist or is not connected to this processor.");
+        throw new StreamsException("Processor " + name + " forwards to " + childName + ", but the nodes below it are "
+                + Arrays.stream(children).map(child -> child.name).toList() + ".");
     }
 
     @Override
@@ -149,8 +150,8 @@ final class WorkContext implements ProcessorContext<Object, Object>,
         StateStore store = stores.contains(storeName)
                 ? task.stores.get(storeName) : task.globalStore(storeName);
         if (store == null) {
-            throw new StreamsException("Processor " + name + " has no access to StateStore "
-                    + storeName + " as the store is not connected to the processor. Connect it with"
+            throw new StreamsException("Processor " + name + " asks for store " + storeName
+                    + ", but has only " + stores + ". Connect it with"
                     + " Topology.connectProcessorAndStateStores, or let the processor's supplier"
                     + " return it from stores().");
         }

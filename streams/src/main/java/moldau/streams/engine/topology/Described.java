@@ -17,10 +17,13 @@ import moldau.streams.processor.TopicNameExtractor;
 
 /// The description of a topology. The texts are those that visualizers of Kafka Streams parse.
 final class Described implements TopologyDescription {
+    private final String name;
     private final Set<TopologyDescription.Subtopology> subtopologies;
     private final Set<TopologyDescription.GlobalStore> globalStores;
 
-    Described(List<Subtopology> subtopologies, List<GlobalStore> globalStores) {
+    /// @param name null if the topology has none
+    Described(String name, List<Subtopology> subtopologies, List<GlobalStore> globalStores) {
+        this.name = name;
         this.subtopologies = Collections.unmodifiableSet(new LinkedHashSet<>(subtopologies));
         this.globalStores = Collections.unmodifiableSet(new LinkedHashSet<>(globalStores));
     }
@@ -37,7 +40,7 @@ final class Described implements TopologyDescription {
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("Topologies:\n ");
+        StringBuilder text = new StringBuilder(name == null ? "Topologies:\n " : "Topology: " + name + ":\n ");
         SortedMap<Integer, Object> byId = new TreeMap<>();
         for (TopologyDescription.Subtopology each : subtopologies) byId.put(each.id(), each);
         for (TopologyDescription.GlobalStore each : globalStores) byId.put(each.id(), each);

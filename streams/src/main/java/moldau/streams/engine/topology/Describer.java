@@ -35,7 +35,7 @@ final class Describer {
                         named(nodes, global.worker().name())));
             }
         }
-        return new Described(subtopologies, globalStores);
+        return new Described(blueprint.settings().topologyName(), subtopologies, globalStores);
     }
 
     private static Described.Node named(Set<Described.Node> nodes, String name) {

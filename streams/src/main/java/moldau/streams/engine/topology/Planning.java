@@ -20,12 +20,14 @@ final class Planning {
     private final TopologyDraft blueprint;
     private final String applicationId;
     private final Map<String, ?> configs;
+    private final boolean hasCache;
     private final Collection<String> clusterTopics;
 
     Planning(TopologyDraft blueprint, StreamsConfig config, Collection<String> clusterTopics) {
         this.blueprint = blueprint;
         this.applicationId = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
-        this.configs = config.originals();
+        this.configs = blueprint.settings().over(config);
+        this.hasCache = config.cacheBytes() > 0;
         this.clusterTopics = clusterTopics;
     }
 
@@ -85,7 +87,10 @@ final class Planning {
     }
 
     private StoreBuilder<?> resolved(StoreBuilder<?> builder) {
-        return builder instanceof ByConfig later ? later.builder(configs) : builder;
+        StoreBuilder<?> resolved = builder instanceof ByConfig later ? later.builder(configs) : builder;
+        // A cache without room would still swallow the delete of a key that the store does not have.
+        if (!hasCache) resolved.withCachingDisabled();
+        return resolved;
     }
 
     private SubTopology.ChangelogTopic changelog(StoreBuilder<?> store) {

@@ -11,15 +11,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import moldau.streams.StreamsConfig;
 import moldau.streams.TopologyDescription;
 import moldau.streams.errors.TopologyException;
 import moldau.streams.state.StoreBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A topology while it is put together: nodes, stores, and what only the DSL says (repartition
 /// topics, topics that are partitioned alike, source topics that serve as changelogs). Checks each
 /// step at once, so that an error points at the line that made it.
 public class TopologyDraft {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyDraft.class);
+
     private final Map<String, TopologyNode> nodes = new LinkedHashMap<>();
     private final Map<String, Shared> stores = new LinkedHashMap<>();
     private final Map<String, GlobalStore> globalStores = new LinkedHashMap<>();
@@ -27,6 +32,13 @@ public class TopologyDraft {
     private final Map<String, String> changelogTopics = new HashMap<>();
     private final List<Set<String>> copartitions = new ArrayList<>();
     private final Map<String, String> readBy = new HashMap<>();
+    private final BuildSettings settings;
+    private final FormerNames formerNames = new FormerNames();
+    private volatile boolean isPlanned;
+
+    public TopologyDraft(BuildSettings settings) {
+        this.settings = settings;
+    }
 
     /// @param users processors, in the order in which they were connected
     record Shared(StoreBuilder<?> builder, Set<String> users) {}
@@ -35,8 +47,9 @@ public class TopologyDraft {
     public record GlobalStore(StoreBuilder<?> store, TopologyNode.Source source, TopologyNode.Worker worker) {}
 
     /// Adds a node; its parents must be there already. A worker's own stores come with it.
-    public TopologyDraft add(TopologyNode node) {
-        checkNew(node.name());
+    public TopologyDraft add(TopologyNode given) {
+        checkNew(given.name());
+        TopologyNode node = given instanceof TopologyNode.Worker worker ? settings.wrapped(worker) : given;
         switch (node) {
             case TopologyNode.Source source -> checkTopics(source);
             case TopologyNode.Worker worker -> checkParents(worker);
@@ -52,15 +65,16 @@ public class TopologyDraft {
     }
 
     private void checkNew(String name) {
-        Objects.requireNonNull(name, "name must not be null");
+        Objects.requireNonNull(name, "name is null");
         if (nodes.containsKey(name)) {
-            throw new TopologyException("Processor " + name + " is already added.");
+            throw new TopologyException("There is a node named " + name
+                    + " already. Give each node a name of its own.");
         }
     }
 
     private void checkTopics(TopologyNode.Source source) {
         if (source.pattern() == null && source.topics().isEmpty()) {
-            throw new TopologyException("You must provide at least one topic");
+            throw new TopologyException("Source " + source.name() + " reads nothing. Name a topic for it.");
         }
         for (String topic : source.topics()) {
             checkUnread(topic);
@@ -69,24 +83,25 @@ public class TopologyDraft {
         if (source.pattern() == null) return;
         for (String topic : readBy.keySet()) {
             if (source.pattern().matcher(topic).matches()) {
-                throw new TopologyException("Pattern " + source.pattern() + " will match a topic"
-                        + " that has already been registered by another source: " + topic);
+                throw new TopologyException("The pattern " + source.pattern() + " matches topic " + topic
+                        + ", which source "
+                        + readBy.get(topic) + " reads. A topic has one source: narrow the pattern.");
             }
         }
     }
 
     private void checkUnread(String topic) {
-        Objects.requireNonNull(topic, "topic names cannot be null");
+        Objects.requireNonNull(topic, "a topic is null");
         String reader = readBy.get(topic);
         if (reader != null) {
-            throw new TopologyException("Topic " + topic
-                    + " has already been registered by another source: " + reader);
+            throw new TopologyException("Source " + reader + " reads topic " + topic
+                    + " already. A topic has one source: put both readers below it.");
         }
         for (TopologyNode node : nodes.values()) {
             if (node instanceof TopologyNode.Source other && other.pattern() != null
                     && other.pattern().matcher(topic).matches()) {
-                throw new TopologyException("Topic " + topic + " matches a pattern already"
-                        + " registered by another source: " + other.name());
+                throw new TopologyException("Source " + other.name() + " reads topic " + topic
+                        + " already, by its pattern. A topic has one source: narrow the pattern.");
             }
         }
     }
@@ -94,35 +109,34 @@ public class TopologyDraft {
     private void checkParents(TopologyNode node) {
         String kind = node instanceof TopologyNode.Sink ? "Sink " : "Processor ";
         if (node.parents().isEmpty()) {
-            throw new TopologyException(kind + node.name() + " must have at least one parent");
+            throw new TopologyException(kind + node.name() + " gets records from nobody. Name a node above it.");
         }
         for (String parent : node.parents()) {
             if (parent.equals(node.name())) {
                 throw new TopologyException(
-                        "Processor " + node.name() + " cannot be a predecessor of itself.");
+                        kind + node.name() + " names itself as the node above it.");
             }
             TopologyNode found = nodes.get(parent);
             if (found == null) {
-                throw new TopologyException("Predecessor processor " + parent
-                        + " is not added yet for " + node.name());
+                throw new TopologyException(kind + node.name() + " is to get records from " + parent
+                        + ", but there is no such node. Add that one first.");
             }
             if (found instanceof TopologyNode.Sink) {
-                throw new TopologyException("Sink " + parent + " cannot be used a parent");
+                throw new TopologyException(kind + node.name() + " is to get records from " + parent
+                        + ", but a sink gives none on. Name the node above the sink.");
             }
         }
     }
 
     /// Adds a store for these processors. The same builder may come again, with others.
     public TopologyDraft addStateStore(StoreBuilder<?> builder, String... processors) {
-        Objects.requireNonNull(builder, "storeBuilder can't be null");
+        Objects.requireNonNull(builder, "storeBuilder is null");
         Shared known = stores.get(builder.name());
         if (known != null && known.builder != builder) {
-            throw new TopologyException("A different StateStore has already been added with"
-                    + " the name " + builder.name());
+            throw nameIsTaken(builder);
         }
         if (globalStores.containsKey(builder.name())) {
-            throw new TopologyException("A different GlobalStateStore has already been added with"
-                    + " the name " + builder.name());
+            throw nameIsTaken(builder);
         }
         if (known == null) {
             stores.put(builder.name(), new Shared(builder, new LinkedHashSet<>()));
@@ -131,29 +145,35 @@ public class TopologyDraft {
         return this;
     }
 
+    private static TopologyException nameIsTaken(StoreBuilder<?> builder) {
+        return new TopologyException("There is a store named " + builder.name() + " already. Give each store a name"
+                + " of its own; processors that share one are given the same builder.");
+    }
+
     /// Lets a processor use stores.
     public TopologyDraft connect(String processor, String... storeNames) {
-        Objects.requireNonNull(processor, "processorName can't be null");
+        Objects.requireNonNull(processor, "processorName is null");
         if (storeNames.length == 0) {
-            throw new TopologyException("Must provide at least one state store name.");
+            throw new TopologyException("Name the stores that " + processor + " is to use.");
         }
         for (String name : storeNames) {
-            Objects.requireNonNull(name, "state store name must not be null");
+            Objects.requireNonNull(name, "state store name is null");
             if (globalStores.containsKey(name)) {
-                throw new TopologyException("Global StateStore " + name
-                        + " can be used by a Processor without being specified; it should not be"
-                        + " explicitly passed.");
+                throw new TopologyException("Store " + name + " is global, so that every processor may read it."
+                        + " Leave it out of the stores of " + processor + ".");
             }
             Shared store = stores.get(name);
             if (store == null) {
-                throw new TopologyException("StateStore " + name + " is not added yet.");
+                throw new TopologyException(processor + " is to use store " + name
+                        + ", but there is none of that name. Add the store first.");
             }
             if (!nodes.containsKey(processor)) {
-                throw new TopologyException("Processor " + processor + " is not added yet.");
+                throw new TopologyException(processor + " is to use store " + name
+                        + ", but there is no such processor. Add it first.");
             }
             if (!(nodes.get(processor) instanceof TopologyNode.Worker)) {
-                throw new TopologyException("cannot connect a state store " + name
-                        + " to a source node or a sink node.");
+                throw new TopologyException(processor + " is to use store " + name
+                        + ", but only processors have stores, not sources and sinks.");
             }
             store.users.add(processor);
         }
@@ -168,15 +188,15 @@ public class TopologyDraft {
         checkNew(worker.name());
         if (source.name().equals(worker.name())) {
             throw new TopologyException(
-                    "Processor " + worker.name() + " cannot be a predecessor of itself.");
+                    "The source and the processor of a global store are both named " + worker.name()
+                            + ". Give each its own name.");
         }
         if (stores.containsKey(builder.name()) || globalStores.containsKey(builder.name())) {
-            throw new TopologyException("A different StateStore has already been added with"
-                    + " the name " + builder.name());
+            throw nameIsTaken(builder);
         }
         if (builder.loggingEnabled()) {
-            throw new TopologyException("StateStore " + builder.name() + " for global table must"
-                    + " not have logging enabled: its topic is its changelog.");
+            throw new TopologyException("The global store " + builder.name()
+                    + " is restored from its topic. Build it withLoggingDisabled().");
         }
         checkTopics(source);
         nodes.put(source.name(), source);
@@ -204,7 +224,7 @@ public class TopologyDraft {
     public TopologyDraft sourceTopicAsChangelog(String store, String topic) {
         String before = changelogTopics.put(store, topic);
         if (before != null) {
-            throw new TopologyException("Source store " + store + " is already added.");
+            throw new TopologyException("Store " + store + " is restored from topic " + before + " already.");
         }
         return this;
     }
@@ -213,7 +233,55 @@ public class TopologyDraft {
     ///
     /// @param clusterTopics names of topics that exist, for sources with patterns
     public TopologyPlan plan(StreamsConfig config, Collection<String> clusterTopics) {
+        if (!isPlanned) {
+            formerNames.checkNotTooLate(this, config);
+            for (String missed : settings.missedOf(config)) {
+                LOG.warn("{} has no effect: it counts while a topology is built. Give the settings to the"
+                        + " StreamsBuilder or Topology, too, as new TopologyConfig(new StreamsConfig(settings)).",
+                        missed);
+            }
+            isPlanned = true;
+        }
         return new Planning(this, config, clusterTopics).plan();
+    }
+
+    /// To be asked before the application's internal topics are made.
+    ///
+    /// @throws moldau.streams.errors.StreamsException if its state lies under other names than this topology has
+    public void checkStateIsFound(StreamsConfig config, Collection<String> clusterTopics) {
+        formerNames.checkNothingIsLeftBehind(this, config, clusterTopics);
+    }
+
+    /// Refuses joins of repartition topics that were given different numbers of partitions. Other topics are looked
+    /// at when the cluster is known.
+    public void checkCopartitions() {
+        for (Set<String> sources : copartitions) {
+            Map<String, Integer> given = new TreeMap<>();
+            for (String name : sources) {
+                if (!(nodes.get(name) instanceof TopologyNode.Source source)) continue;
+                for (String topic : source.topics()) {
+                    repartitionTopics.getOrDefault(topic, Optional.empty()).ifPresent(count -> given.put(topic, count));
+                }
+            }
+            if (Set.copyOf(given.values()).size() > 1) {
+                throw new TopologyException("Streams that are joined need equal numbers of partitions, but these"
+                        + " were repartitioned to " + given + ". Give them one number, or give it to one only.");
+            }
+        }
+    }
+
+    public BuildSettings settings() {
+        return settings;
+    }
+
+    public FormerNames formerNames() {
+        return formerNames;
+    }
+
+    /// The builder of a store that is not global; null if there is none.
+    public StoreBuilder<?> store(String name) {
+        Shared store = stores.get(name);
+        return store == null ? null : store.builder;
     }
 
     public TopologyDescription describe() {

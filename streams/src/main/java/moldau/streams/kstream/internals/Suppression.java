@@ -13,8 +13,8 @@ public record Suppression<K>(
         implements Suppressed<K> {
 
     public Suppression {
-        Objects.requireNonNull(buffer, "bufferConfig can't be null");
-        Objects.requireNonNull(waiting, "timeToWaitForMoreEvents can't be null");
+        Objects.requireNonNull(buffer, "bufferConfig is null");
+        Objects.requireNonNull(waiting, "timeToWaitForMoreEvents is null");
     }
 
     @Override

@@ -7,7 +7,7 @@ public class TimeWindow extends Window {
     public TimeWindow(long startMs, long endMs) {
         super(startMs, endMs);
         if (startMs == endMs) {
-            throw new IllegalArgumentException("Window endMs must be greater than window startMs.");
+            throw new IllegalArgumentException("A window that begins and ends at " + startMs + " holds no moment.");
         }
     }
 
@@ -20,8 +20,8 @@ public class TimeWindow extends Window {
     @Override
     public boolean overlap(Window other) {
         if (getClass() != other.getClass()) {
-            throw new IllegalArgumentException("Cannot compare windows of different type. Other"
-                    + " window has type " + other.getClass() + ".");
+            throw new IllegalArgumentException("Only windows of one kind can overlap, and the other is a "
+                    + other.getClass().getName());
         }
         return startMs < other.end() && other.start() < endMs;
     }

@@ -11,8 +11,8 @@ public final class UnlimitedWindow extends Window {
     @Override
     public boolean overlap(Window other) {
         if (getClass() != other.getClass()) {
-            throw new IllegalArgumentException("Cannot compare windows of different type. Other"
-                    + " window has type " + other.getClass() + ".");
+            throw new IllegalArgumentException("Only windows of one kind can overlap, and the other is a "
+                    + other.getClass().getName());
         }
         return true;
     }

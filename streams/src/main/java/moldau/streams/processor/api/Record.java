@@ -31,8 +31,8 @@ public class Record<K, V> implements ReadOnlyRecord<K, V> {
     }
 
     static StreamsException negative(long timestamp) {
-        return new StreamsException("Malformed Record", new IllegalArgumentException(
-                "Timestamp may not be negative. Got: " + timestamp));
+        return new StreamsException("A record cannot be made", new IllegalArgumentException(
+                "Its time is 0 or later, not " + timestamp));
     }
 
     @Override

@@ -57,7 +57,7 @@ class TopicBytesTest {
 
     @Test
     void referencesOfForeignKeyJoins() {
-        ReferenceSerde<String> serde = new ReferenceSerde<>(TEXT);
+        ReferenceSerde<String> serde = new ReferenceSerde<>(TEXT, "references");
         byte[] hash = Murmur3.hash("x1".getBytes());
         assertWritten("01032d2b71d4c1071ff0b874051f94fb158a6100000000",
                 new Reference<>(hash, Reference.Kind.KEEP_AND_ANSWER_IF_FOUND, "a", 0), serde);
@@ -75,7 +75,7 @@ class TopicBytesTest {
                 new Reference.Answer<>(hash, "FX", 3), serde);
         assertWritten("80", new Reference.Answer<>(null, null, 3), serde);
         assertEquals("000000017861",
-                hex(new ReferenceKeys<>(TEXT, TEXT).key("topic", "x", "a").get()));
+                hex(new ReferenceKeys<>(TEXT, TEXT).key(new ReferenceTopics("topic"), null, "x", "a").get()));
     }
 
     @Test

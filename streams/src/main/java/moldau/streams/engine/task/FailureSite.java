@@ -1,0 +1,47 @@
+package moldau.streams.engine.task;
+
+import moldau.client.common.header.Headers;
+import moldau.streams.errors.ErrorHandlerContext;
+import moldau.streams.processor.ProcessorContext;
+import moldau.streams.processor.TaskId;
+
+/// Where something failed, for handlers.
+///
+/// @param processorContext for the oldest handlers of records that cannot be read; else null
+public record FailureSite(RecordOrigin origin, String processorNodeId, TaskId taskId,
+        ProcessorContext processorContext) implements ErrorHandlerContext {
+    @Override
+    public String topic() {
+        return origin.topic();
+    }
+
+    @Override
+    public int partition() {
+        return origin.partition();
+    }
+
+    @Override
+    public long offset() {
+        return origin.offset();
+    }
+
+    @Override
+    public Headers headers() {
+        return origin.headers();
+    }
+
+    @Override
+    public long timestamp() {
+        return origin.timestamp();
+    }
+
+    @Override
+    public byte[] sourceRawKey() {
+        return origin.sourceRawKey();
+    }
+
+    @Override
+    public byte[] sourceRawValue() {
+        return origin.sourceRawValue();
+    }
+}

@@ -1,0 +1,76 @@
+package moldau.streams.engine.topology;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.streams.StreamsConfig;
+import moldau.streams.TopologyConfig;
+import moldau.streams.processor.ConnectedStoreProvider;
+import moldau.streams.processor.api.FixedKeyProcessorSupplier;
+import moldau.streams.processor.api.ProcessorSupplier;
+import moldau.streams.processor.api.ProcessorWrapper;
+
+/// The settings that count while a topology is put together, before any application has it.
+///
+/// @param topologyName null if it has none
+/// @param wrapper null if processors stay as they are
+/// @param wantsExplicitNames whether stores and topics with generated names are refused
+/// @param hasFormerNames whether names are generated as in the first release: see [FormerNames]
+/// @param distrustsProcessors whether optimizations reckon that the program's processors change keys and values
+/// @param stores what is said of the DSL's stores; it stands above the application's settings
+public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boolean wantsExplicitNames,
+        boolean hasFormerNames, boolean distrustsProcessors, Map<String, Object> stores) {
+
+    /// Of a topology that is given no settings.
+    public static BuildSettings none() {
+        return new BuildSettings(null, null, false, FormerNames.areAskedFor(Map.of()), false, Map.of());
+    }
+
+    public static BuildSettings of(TopologyConfig config) {
+        Map<String, Object> given = config.originals();
+        
+        boolean choosesStores = given.containsKey(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG)
+                || given.containsKey(StreamsConfig.DEFAULT_DSL_STORE_CONFIG);
+        return new BuildSettings(config.topologyName,
+                config.getConfiguredInstance(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG, ProcessorWrapper.class),
+                config.ensureExplicitInternalResourceNaming,
+                FormerNames.areAskedFor(given),
+                TopologyConfig.InternalConfig.getBoolean(
+                        given, TopologyConfig.InternalConfig.ENABLE_PROCESS_PROCESSVALUE_FIX, false),
+                choosesStores ? given : Map.of());
+    }
+
+    /// The application's settings, with this topology's choice of stores.
+    Map<String, Object> over(StreamsConfig application) {
+        Map<String, Object> all = new HashMap<>(application.originals());
+        if (stores.isEmpty()) return all;
+        for (String key : List.of(
+                StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG, StreamsConfig.DEFAULT_DSL_STORE_CONFIG)) {
+            all.compute(key, (_, _) -> stores.get(key));
+        }
+        return all;
+    }
+
+    /// Settings of an application that come too late for a topology that was built without them.
+    List<String> missedOf(StreamsConfig application) {
+        List<String> missed = new ArrayList<>();
+        if (wrapper == null && application.originals().get(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG) != null) {
+            missed.add(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG);
+        }
+        String explicit = StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG;
+        if (!wantsExplicitNames && application.getBoolean(explicit)) missed.add(explicit);
+        return missed;
+    }
+
+    /// The same node, with the wrapper around its processors.
+    TopologyNode.Worker wrapped(TopologyNode.Worker worker) {
+        if (wrapper == null) return worker;
+        ConnectedStoreProvider supplier = switch (worker.supplier()) {
+            case ProcessorSupplier<?, ?, ?, ?> any -> wrapper.wrapProcessorSupplier(worker.name(), any);
+            case FixedKeyProcessorSupplier<?, ?, ?> any -> wrapper.wrapFixedKeyProcessorSupplier(worker.name(), any);
+            default -> worker.supplier();
+        };
+        return new TopologyNode.Worker(worker.name(), supplier, worker.parents());
+    }
+}
