@@ -196,7 +196,13 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param withFenced whether brokers that are registered and away are named too (KIP-1073)
     public DescribeClusterResponse describeCluster(boolean withFenced) {
+        return describeCluster(withFenced, false);
+    }
+
+    /// @param withOperations whether it is told what the caller may do with the cluster
+    public DescribeClusterResponse describeCluster(boolean withFenced, boolean withOperations) {
         var request = DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(withFenced)
+                .withIncludeClusterAuthorizedOperations(withOperations)
                 .withEndpointType((byte) (links.areToControllers() ? 2 : 1));
         var answer = links.askAny(request, DescribeClusterResponse.class);
         Refused.check(answer.errorCode(), "cluster", answer.errorMessage());
@@ -340,6 +346,13 @@ public final class Admin implements AutoCloseable {
         return found;
     }
 
+    /// Asks each leader once, and leaves out what is not found so.
+    public Map<TopicPartition, Position> offsetsAtOnce(Map<TopicPartition, Long> wanted, byte isolation) {
+        var found = new TreeMap<TopicPartition, Position>();
+        ask(wanted, isolation, found);
+        return found;
+    }
+
     /// @return why some were not found, or null
     private RuntimeException ask(Map<TopicPartition, Long> wanted, byte isolation,
             Map<TopicPartition, Position> found) {
@@ -416,7 +429,6 @@ public final class Admin implements AutoCloseable {
         for (var topic : links.metadata(List.copyOf(names), false).topics()) {
             Refused.check(topic.errorCode(), "topic " + topic.name(), null);
             for (var each : topic.partitions()) {
-                Refused.check(each.errorCode(), topic.name() + "-" + each.partitionIndex(), null);
                 leaders.put(new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId());
             }
         }
@@ -424,6 +436,7 @@ public final class Admin implements AutoCloseable {
         for (TopicPartition each : partitions) {
             Integer leader = leaders.get(each);
             if (leader == null) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, each.toString(), null);
+            if (leader < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, each.toString(), null);
             byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each);
         }
         return byLeader;
@@ -431,9 +444,19 @@ public final class Admin implements AutoCloseable {
 
     /// Features the cluster has, and what each broker's software could have (KIP-584).
     public ApiVersionsResponse features() {
-        var request = ApiVersionsRequest.DEFAULT
-                .withClientSoftwareName("moldau-java").withClientSoftwareVersion("0.1.0");
-        var answer = links.askAny(request, ApiVersionsResponse.class);
+        return checked(links.askAny(greeting(), ApiVersionsResponse.class));
+    }
+
+    /// As one node knows them.
+    public ApiVersionsResponse features(int node) {
+        return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), greeting())));
+    }
+
+    private static ApiVersionsRequest greeting() {
+        return ApiVersionsRequest.DEFAULT.withClientSoftwareName("moldau-java").withClientSoftwareVersion("0.1.0");
+    }
+
+    private static ApiVersionsResponse checked(ApiVersionsResponse answer) {
         Refused.check(answer.errorCode(), "features", null);
         return answer;
     }

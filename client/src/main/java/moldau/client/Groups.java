@@ -115,14 +115,27 @@ public final class Groups {
     /// State and members, of a group of either protocol: a consumer group is asked for first, as Apache
     /// Kafka's clients do. A group nobody knows is refused with GROUP_ID_NOT_FOUND.
     public GroupDescription describe(String group) {
+        return describe(group, false).group();
+    }
+
+    /// @param operations what the caller may do with the group, a bit for each; the least `int` if nobody asked
+    public record Described(GroupDescription group, int operations) {}
+
+    public Described describe(String group, boolean withOperations) {
         try {
-            return describeConsumer(group);
+            return describeConsumer(group, withOperations);
         } catch (Refused refused) {
             boolean isClassic = refused.code() == Errors.GROUP_ID_NOT_FOUND
                     || refused.code() == Errors.UNSUPPORTED_VERSION;
             if (!isClassic) throw refused;
         }
-        return GroupDescription.of(describeClassic(group));
+        return describeClassic(group, withOperations);
+    }
+
+    /// A group of the classic protocol, whatever its members are.
+    public Described describeClassic(String group, boolean withOperations) {
+        var found = classic(group, withOperations);
+        return new Described(GroupDescription.of(found), found.authorizedOperations());
     }
 
     /// A member of a classic group, with what it said when it joined and what the leader gave it.
@@ -136,7 +149,7 @@ public final class Groups {
 
     /// @throws moldau.base.fault.Malformed if the members are no consumers
     public Participants participants(String group) {
-        var result = describeClassic(group);
+        var result = classic(group, false);
         var all = new ArrayList<Participant>();
         for (var each : result.members()) {
             if (each.memberMetadata().length == 0) continue;
@@ -147,20 +160,20 @@ public final class Groups {
         return new Participants(result.groupState(), result.protocolData(), List.copyOf(all));
     }
 
-    private DescribeGroupsResponse.Group describeClassic(String group) {
-        var request = DescribeGroupsRequest.DEFAULT.withGroups(List.of(group));
+    private DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
+        var request = new DescribeGroupsRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
         var result = only(group, answer.groups(), DescribeGroupsResponse.Group::groupId);
         Refused.check(result.errorCode(), "group " + group, result.errorMessage());
         return result;
     }
 
-    private GroupDescription describeConsumer(String group) {
-        var request = ConsumerGroupDescribeRequest.DEFAULT.withGroupIds(List.of(group));
+    private Described describeConsumer(String group, boolean withOperations) {
+        var request = new ConsumerGroupDescribeRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, ConsumerGroupDescribeResponse.class);
         var result = only(group, answer.groups(), ConsumerGroupDescribeResponse.Group::groupId);
         Refused.check(result.errorCode(), "group " + group, result.errorMessage());
-        return GroupDescription.of(result);
+        return new Described(GroupDescription.of(result), result.authorizedOperations());
     }
 
     /// What an answer says of the one group that was asked for.
@@ -275,9 +288,17 @@ public final class Groups {
         for (String each : memberIds) {
             rows.add(new LeaveGroupRequest.Member(each, null, "its process has ended"));
         }
-        var request = LeaveGroupRequest.DEFAULT.withGroupId(group).withMembers(rows);
+        leave(group, rows);
+    }
+
+    /// Takes members out by their ids or, if they are static, their instances.
+    ///
+    /// @return what became of each
+    public List<LeaveGroupResponse.Member> leave(String group, List<LeaveGroupRequest.Member> members) {
+        var request = LeaveGroupRequest.DEFAULT.withGroupId(group).withMembers(members);
         var answer = ask(group, request, Short.MAX_VALUE, LeaveGroupResponse.class);
         Refused.check(answer.errorCode(), "group " + group, null);
+        return answer.members();
     }
 
     public void delete(String group) {

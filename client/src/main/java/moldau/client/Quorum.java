@@ -59,14 +59,24 @@ public final class Quorum {
 
     /// Makes a controller that runs and reads along a voter.
     public void add(int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
-        var request = AddRaftVoterRequest.DEFAULT.withClusterId(null).withTimeoutMs((int) links.timeoutMs())
+        add(null, node, directory, listeners);
+    }
+
+    /// @param cluster the id that the cluster has to have; null for any
+    public void add(String cluster, int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
+        var request = AddRaftVoterRequest.DEFAULT.withClusterId(cluster).withTimeoutMs((int) links.timeoutMs())
                 .withVoterId(node).withVoterDirectoryId(directory).withListeners(listeners);
         var answer = links.askAny(request, AddRaftVoterResponse.class);
         Refused.check(answer.errorCode(), "voter " + node, answer.errorMessage());
     }
 
     public void remove(int node, Uuid directory) {
-        var request = new RemoveRaftVoterRequest(null, node, directory);
+        remove(null, node, directory);
+    }
+
+    /// @param cluster the id that the cluster has to have; null for any
+    public void remove(String cluster, int node, Uuid directory) {
+        var request = new RemoveRaftVoterRequest(cluster, node, directory);
         var answer = links.askAny(request, RemoveRaftVoterResponse.class);
         Refused.check(answer.errorCode(), "voter " + node, answer.errorMessage());
     }

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How a call is made.
+/// How a call is made. The older subclasses repeat [#timeoutMs(Integer)], since compiled programs look for it there.
 public abstract class AbstractOptions<T extends AbstractOptions<T>> {
     /// Null for `default.api.timeout.ms`.
     protected Integer timeoutMs;

@@ -12,10 +12,14 @@ import moldau.client.common.ElectionType;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.TopicCollection;
+import moldau.client.common.TopicPartitionReplica;
 import moldau.client.common.Uuid;
 import moldau.client.common.acl.AclBinding;
 import moldau.client.common.acl.AclBindingFilter;
 import moldau.client.common.config.ConfigResource;
+import moldau.client.common.metrics.KafkaMetric;
+import moldau.client.common.quota.ClientQuotaAlteration;
+import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.consumer.OffsetAndMetadata;
 
 /// Administers a cluster. Each call returns at once, with futures of what it comes to; its exceptions are those of
@@ -40,6 +44,7 @@ public interface Admin extends AutoCloseable {
         close(Duration.ofMillis(Long.MAX_VALUE));
     }
 
+    /// Waits so long for the calls that are under way; those that are left fail with a `TimeoutException`.
     void close(Duration timeout);
 
     default CreateTopicsResult createTopics(Collection<NewTopic> newTopics) {
@@ -304,6 +309,176 @@ public interface Admin extends AutoCloseable {
     /// Aborts what a producer has open, and shuts it out.
     TerminateTransactionResult forceTerminateTransaction(String transactionalId, TerminateTransactionOptions options);
 
+    default ListConfigResourcesResult listConfigResources() {
+        return listConfigResources(Set.of(), new ListConfigResourcesOptions());
+    }
+
+    /// @param configResourceTypes none for all
+    ListConfigResourcesResult listConfigResources(
+            Set<ConfigResource.Type> configResourceTypes, ListConfigResourcesOptions options);
+
+    default ListClientMetricsResourcesResult listClientMetricsResources() {
+        return listClientMetricsResources(new ListClientMetricsResourcesOptions());
+    }
+
+    ListClientMetricsResourcesResult listClientMetricsResources(ListClientMetricsResourcesOptions options);
+
+    default DescribeClientQuotasResult describeClientQuotas(ClientQuotaFilter filter) {
+        return describeClientQuotas(filter, new DescribeClientQuotasOptions());
+    }
+
+    DescribeClientQuotasResult describeClientQuotas(ClientQuotaFilter filter, DescribeClientQuotasOptions options);
+
+    default AlterClientQuotasResult alterClientQuotas(Collection<ClientQuotaAlteration> entries) {
+        return alterClientQuotas(entries, new AlterClientQuotasOptions());
+    }
+
+    AlterClientQuotasResult alterClientQuotas(
+            Collection<ClientQuotaAlteration> entries, AlterClientQuotasOptions options);
+
+    default DescribeClassicGroupsResult describeClassicGroups(Collection<String> groupIds) {
+        return describeClassicGroups(groupIds, new DescribeClassicGroupsOptions());
+    }
+
+    /// Also groups that are not of consumers, such as Connect's.
+    DescribeClassicGroupsResult describeClassicGroups(
+            Collection<String> groupIds, DescribeClassicGroupsOptions options);
+
+    default DescribeStreamsGroupsResult describeStreamsGroups(Collection<String> groupIds) {
+        return describeStreamsGroups(groupIds, new DescribeStreamsGroupsOptions());
+    }
+
+    /// Groups of the protocol `streams`, which brokers of Apache Kafka have. Ours refuse the call.
+    DescribeStreamsGroupsResult describeStreamsGroups(
+            Collection<String> groupIds, DescribeStreamsGroupsOptions options);
+
+    /// Takes members out that will not come back, so that their partitions are given to others at once.
+    RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(
+            String groupId, RemoveMembersFromConsumerGroupOptions options);
+
+    default ListStreamsGroupOffsetsResult listStreamsGroupOffsets(Map<String, ListStreamsGroupOffsetsSpec> groupSpecs) {
+        return listStreamsGroupOffsets(groupSpecs, new ListStreamsGroupOffsetsOptions());
+    }
+
+    ListStreamsGroupOffsetsResult listStreamsGroupOffsets(
+            Map<String, ListStreamsGroupOffsetsSpec> groupSpecs, ListStreamsGroupOffsetsOptions options);
+
+    default AlterStreamsGroupOffsetsResult alterStreamsGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return alterStreamsGroupOffsets(groupId, offsets, new AlterStreamsGroupOffsetsOptions());
+    }
+
+    AlterStreamsGroupOffsetsResult alterStreamsGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, AlterStreamsGroupOffsetsOptions options);
+
+    default DeleteStreamsGroupOffsetsResult deleteStreamsGroupOffsets(String groupId, Set<TopicPartition> partitions) {
+        return deleteStreamsGroupOffsets(groupId, partitions, new DeleteStreamsGroupOffsetsOptions());
+    }
+
+    DeleteStreamsGroupOffsetsResult deleteStreamsGroupOffsets(
+            String groupId, Set<TopicPartition> partitions, DeleteStreamsGroupOffsetsOptions options);
+
+    default DeleteStreamsGroupsResult deleteStreamsGroups(Collection<String> groupIds) {
+        return deleteStreamsGroups(groupIds, new DeleteStreamsGroupsOptions());
+    }
+
+    DeleteStreamsGroupsResult deleteStreamsGroups(Collection<String> groupIds, DeleteStreamsGroupsOptions options);
+
+    default AlterReplicaLogDirsResult alterReplicaLogDirs(Map<TopicPartitionReplica, String> replicaAssignment) {
+        return alterReplicaLogDirs(replicaAssignment, new AlterReplicaLogDirsOptions());
+    }
+
+    /// Moves replicas between the directories of their brokers; done when the moves have begun.
+    AlterReplicaLogDirsResult alterReplicaLogDirs(
+            Map<TopicPartitionReplica, String> replicaAssignment, AlterReplicaLogDirsOptions options);
+
+    default DescribeReplicaLogDirsResult describeReplicaLogDirs(Collection<TopicPartitionReplica> replicas) {
+        return describeReplicaLogDirs(replicas, new DescribeReplicaLogDirsOptions());
+    }
+
+    DescribeReplicaLogDirsResult describeReplicaLogDirs(
+            Collection<TopicPartitionReplica> replicas, DescribeReplicaLogDirsOptions options);
+
+    default DescribeFeaturesResult describeFeatures() {
+        return describeFeatures(new DescribeFeaturesOptions());
+    }
+
+    DescribeFeaturesResult describeFeatures(DescribeFeaturesOptions options);
+
+    default UpdateFeaturesResult updateFeatures(Map<String, FeatureUpdate> featureUpdates) {
+        return updateFeatures(featureUpdates, new UpdateFeaturesOptions());
+    }
+
+    /// Changes all of the levels, or none.
+    UpdateFeaturesResult updateFeatures(Map<String, FeatureUpdate> featureUpdates, UpdateFeaturesOptions options);
+
+    default DescribeMetadataQuorumResult describeMetadataQuorum() {
+        return describeMetadataQuorum(new DescribeMetadataQuorumOptions());
+    }
+
+    DescribeMetadataQuorumResult describeMetadataQuorum(DescribeMetadataQuorumOptions options);
+
+    default AddRaftVoterResult addRaftVoter(int voterId, Uuid voterDirectoryId, Set<RaftVoterEndpoint> endpoints) {
+        return addRaftVoter(voterId, voterDirectoryId, endpoints, new AddRaftVoterOptions());
+    }
+
+    /// Makes a controller that runs and reads along a voter.
+    AddRaftVoterResult addRaftVoter(
+            int voterId, Uuid voterDirectoryId, Set<RaftVoterEndpoint> endpoints, AddRaftVoterOptions options);
+
+    default RemoveRaftVoterResult removeRaftVoter(int voterId, Uuid voterDirectoryId) {
+        return removeRaftVoter(voterId, voterDirectoryId, new RemoveRaftVoterOptions());
+    }
+
+    RemoveRaftVoterResult removeRaftVoter(int voterId, Uuid voterDirectoryId, RemoveRaftVoterOptions options);
+
+    default UnregisterBrokerResult unregisterBroker(int brokerId) {
+        return unregisterBroker(brokerId, new UnregisterBrokerOptions());
+    }
+
+    /// Strikes off a broker that is gone for good. Its replicas are not moved.
+    UnregisterBrokerResult unregisterBroker(int brokerId, UnregisterBrokerOptions options);
+
+    default UnregisterControllerResult unregisterController(int controllerId) {
+        return unregisterController(controllerId, new UnregisterControllerOptions());
+    }
+
+    /// Strikes off a controller that is gone for good, and is no voter.
+    UnregisterControllerResult unregisterController(int controllerId, UnregisterControllerOptions options);
+
+    default CreateDelegationTokenResult createDelegationToken() {
+        return createDelegationToken(new CreateDelegationTokenOptions());
+    }
+
+    /// The caller has to have logged in, and not with a token.
+    CreateDelegationTokenResult createDelegationToken(CreateDelegationTokenOptions options);
+
+    default RenewDelegationTokenResult renewDelegationToken(byte[] hmac) {
+        return renewDelegationToken(hmac, new RenewDelegationTokenOptions());
+    }
+
+    RenewDelegationTokenResult renewDelegationToken(byte[] hmac, RenewDelegationTokenOptions options);
+
+    default ExpireDelegationTokenResult expireDelegationToken(byte[] hmac) {
+        return expireDelegationToken(hmac, new ExpireDelegationTokenOptions());
+    }
+
+    ExpireDelegationTokenResult expireDelegationToken(byte[] hmac, ExpireDelegationTokenOptions options);
+
+    default DescribeDelegationTokenResult describeDelegationToken() {
+        return describeDelegationToken(new DescribeDelegationTokenOptions());
+    }
+
+    DescribeDelegationTokenResult describeDelegationToken(DescribeDelegationTokenOptions options);
+
+    /// Has a metric of the program's pushed to brokers along with the client's, if `enable.metrics.push` is set.
+    void registerMetricForSubscription(KafkaMetric metric);
+
+    void unregisterMetricFromSubscription(KafkaMetric metric);
+
+    /// The id by which brokers tell this client's telemetry from that of others.
+    ///
+    /// @throws IllegalStateException unless `enable.metrics.push` is set
     Uuid clientInstanceId(Duration timeout);
 
     Map<MetricName, ? extends Metric> metrics();

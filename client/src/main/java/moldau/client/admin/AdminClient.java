@@ -5,7 +5,7 @@ import java.util.Properties;
 
 /// The name that [Admin] had before it was an interface.
 public abstract class AdminClient implements Admin {
-    AdminClient() {
+    public AdminClient() {
     }
 
     public static AdminClient create(Properties conf) {

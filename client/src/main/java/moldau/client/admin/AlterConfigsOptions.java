@@ -12,4 +12,9 @@ public class AlterConfigsOptions extends AbstractOptions<AlterConfigsOptions> {
     public boolean shouldValidateOnly() {
         return validateOnly;
     }
+
+    @Override
+    public AlterConfigsOptions timeoutMs(Integer timeoutMs) {
+        return super.timeoutMs(timeoutMs);
+    }
 }

@@ -14,9 +14,7 @@ public class AlterConsumerGroupOffsetsResult {
 
     /// @throws IllegalArgumentException if the partition was not asked for
     public KafkaFuture<Void> partitionResult(TopicPartition partition) {
-        KafkaFuture<Void> future = futures.get(partition);
-        if (future != null) return future;
-        throw new IllegalArgumentException("Partition " + partition + " was not included in the request");
+        return Answers.asked(futures, partition);
     }
 
     public KafkaFuture<Void> all() {

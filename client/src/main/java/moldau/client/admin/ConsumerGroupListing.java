@@ -1,6 +1,7 @@
 package moldau.client.admin;
 
 import java.util.Optional;
+import moldau.client.common.ConsumerGroupState;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 
@@ -15,5 +16,25 @@ public record ConsumerGroupListing(
 
     public ConsumerGroupListing(String groupId, Optional<GroupState> groupState, boolean isSimpleConsumerGroup) {
         this(groupId, groupState, Optional.empty(), isSimpleConsumerGroup);
+    }
+
+    /// @deprecated states are a [GroupState]
+    @Deprecated
+    public ConsumerGroupListing(String groupId, boolean isSimpleConsumerGroup, Optional<ConsumerGroupState> state) {
+        this(groupId, isSimpleConsumerGroup, state, Optional.empty());
+    }
+
+    /// @deprecated states are a [GroupState]
+    @Deprecated
+    public ConsumerGroupListing(
+            String groupId, boolean isSimpleConsumerGroup, Optional<ConsumerGroupState> state,
+                    Optional<GroupType> type) {
+        this(groupId, state.map(it -> GroupState.parse(it.toString())), type, isSimpleConsumerGroup);
+    }
+
+    /// @deprecated states are a [GroupState]
+    @Deprecated
+    public Optional<ConsumerGroupState> state() {
+        return groupState.map(it -> ConsumerGroupState.parse(it.toString()));
     }
 }

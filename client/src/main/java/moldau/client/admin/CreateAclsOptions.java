@@ -2,4 +2,8 @@ package moldau.client.admin;
 
 /// How rules are made.
 public class CreateAclsOptions extends AbstractOptions<CreateAclsOptions> {
+    @Override
+    public CreateAclsOptions timeoutMs(Integer timeoutMs) {
+        return super.timeoutMs(timeoutMs);
+    }
 }

@@ -2,19 +2,73 @@ package moldau.client.admin;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.Uuid;
+import moldau.client.common.errors.ApiException;
 
 /// What became of the topics that were to be made.
 public class CreateTopicsResult {
     private final Map<String, KafkaFuture<TopicMetadataAndConfig>> futures;
 
-    CreateTopicsResult(Map<String, KafkaFuture<TopicMetadataAndConfig>> futures) {
+    protected CreateTopicsResult(Map<String, KafkaFuture<TopicMetadataAndConfig>> futures) {
         this.futures = futures;
     }
 
-    /// A topic as it was made.
-    public record TopicMetadataAndConfig(Uuid topicId, int numPartitions, int replicationFactor, Config config) {}
+    /// A topic as it was made. Where that is not told, each method throws why.
+    public static final class TopicMetadataAndConfig {
+        private final Made made;
+        private final ApiException untold;
+
+        private record Made(Uuid topicId, int numPartitions, int replicationFactor, Config config) {}
+
+        public TopicMetadataAndConfig(Uuid topicId, int numPartitions, int replicationFactor, Config config) {
+            made = new Made(topicId, numPartitions, replicationFactor, config);
+            untold = null;
+        }
+
+        public TopicMetadataAndConfig(ApiException exception) {
+            made = null;
+            untold = exception;
+        }
+
+        private Made made() {
+            if (untold != null) throw untold;
+            return made;
+        }
+
+        public Uuid topicId() {
+            return made().topicId;
+        }
+
+        public int numPartitions() {
+            return made().numPartitions;
+        }
+
+        public int replicationFactor() {
+            return made().replicationFactor;
+        }
+
+        public Config config() {
+            return made().config;
+        }
+
+        @Override
+        public final boolean equals(Object other) {
+            return other instanceof TopicMetadataAndConfig that && Objects.equals(made, that.made)
+                    && untold == that.untold;
+        }
+
+        @Override
+        public final int hashCode() {
+            return Objects.hash(made, untold);
+        }
+
+        @Override
+        public final String toString() {
+            return String.valueOf(untold == null ? made : untold);
+        }
+    }
 
     public Map<String, KafkaFuture<Void>> values() {
         var all = new LinkedHashMap<String, KafkaFuture<Void>>();

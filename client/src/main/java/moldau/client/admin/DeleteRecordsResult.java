@@ -8,7 +8,7 @@ import moldau.client.common.KafkaFuture;
 public class DeleteRecordsResult {
     private final Map<TopicPartition, KafkaFuture<DeletedRecords>> futures;
 
-    DeleteRecordsResult(Map<TopicPartition, KafkaFuture<DeletedRecords>> futures) {
+    public DeleteRecordsResult(Map<TopicPartition, KafkaFuture<DeletedRecords>> futures) {
         this.futures = futures;
     }
 

@@ -10,9 +10,18 @@ public class DeleteTopicsResult {
     private final Map<String, KafkaFuture<Void>> byName;
 
     /// One of them is null.
-    DeleteTopicsResult(Map<Uuid, KafkaFuture<Void>> byId, Map<String, KafkaFuture<Void>> byName) {
+    protected DeleteTopicsResult(Map<Uuid, KafkaFuture<Void>> byId, Map<String, KafkaFuture<Void>> byName) {
+        if ((byId == null) == (byName == null)) throw new IllegalArgumentException("Topics go by id or by name.");
         this.byId = byId;
         this.byName = byName;
+    }
+
+    static DeleteTopicsResult ofTopicIds(Map<Uuid, KafkaFuture<Void>> byId) {
+        return new DeleteTopicsResult(byId, null);
+    }
+
+    static DeleteTopicsResult ofTopicNames(Map<String, KafkaFuture<Void>> byName) {
+        return new DeleteTopicsResult(null, byName);
     }
 
     public Map<Uuid, KafkaFuture<Void>> topicIdValues() {

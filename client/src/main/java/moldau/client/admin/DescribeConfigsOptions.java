@@ -22,4 +22,9 @@ public class DescribeConfigsOptions extends AbstractOptions<DescribeConfigsOptio
     public boolean includeDocumentation() {
         return includeDocumentation;
     }
+
+    @Override
+    public DescribeConfigsOptions timeoutMs(Integer timeoutMs) {
+        return super.timeoutMs(timeoutMs);
+    }
 }

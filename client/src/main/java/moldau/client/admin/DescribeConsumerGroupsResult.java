@@ -7,7 +7,7 @@ import moldau.client.common.KafkaFuture;
 public class DescribeConsumerGroupsResult {
     private final Map<String, KafkaFuture<ConsumerGroupDescription>> futures;
 
-    DescribeConsumerGroupsResult(Map<String, KafkaFuture<ConsumerGroupDescription>> futures) {
+    public DescribeConsumerGroupsResult(Map<String, KafkaFuture<ConsumerGroupDescription>> futures) {
         this.futures = futures;
     }
 

@@ -10,10 +10,19 @@ public class DescribeTopicsResult {
     private final Map<String, KafkaFuture<TopicDescription>> byName;
 
     /// One of them is null.
-    DescribeTopicsResult(
+    protected DescribeTopicsResult(
             Map<Uuid, KafkaFuture<TopicDescription>> byId, Map<String, KafkaFuture<TopicDescription>> byName) {
+        if ((byId == null) == (byName == null)) throw new IllegalArgumentException("Topics go by id or by name.");
         this.byId = byId;
         this.byName = byName;
+    }
+
+    static DescribeTopicsResult ofTopicIds(Map<Uuid, KafkaFuture<TopicDescription>> byId) {
+        return new DescribeTopicsResult(byId, null);
+    }
+
+    static DescribeTopicsResult ofTopicNames(Map<String, KafkaFuture<TopicDescription>> byName) {
+        return new DescribeTopicsResult(null, byName);
     }
 
     public Map<Uuid, KafkaFuture<TopicDescription>> topicIdValues() {
@@ -25,10 +34,10 @@ public class DescribeTopicsResult {
     }
 
     public KafkaFuture<Map<String, TopicDescription>> allTopicNames() {
-        return Answers.together(byName);
+        return byName == null ? null : Answers.together(byName);
     }
 
     public KafkaFuture<Map<Uuid, TopicDescription>> allTopicIds() {
-        return Answers.together(byId);
+        return byId == null ? null : Answers.together(byId);
     }
 }

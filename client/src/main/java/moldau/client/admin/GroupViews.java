@@ -13,6 +13,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 import moldau.client.common.Node;
+import moldau.client.common.acl.AclOperation;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -29,7 +30,7 @@ final class GroupViews {
         return text == null || text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    static ConsumerGroupDescription description(GroupDescription group, Node coordinator) {
+    static List<MemberDescription> members(GroupDescription group) {
         boolean isClassic = group.type() == GroupDescription.Type.CLASSIC;
         var members = new ArrayList<MemberDescription>();
         for (var each : group.members()) {
@@ -38,9 +39,19 @@ final class GroupViews {
                     isClassic ? Optional.empty() : Optional.of(new MemberAssignment(Set.copyOf(each.target()))),
                     epoch(each.epoch()), speaksNew(each.speaks(), isClassic)));
         }
-        return new ConsumerGroupDescription(group.group(), group.protocolType().isEmpty(), List.copyOf(members),
+        return List.copyOf(members);
+    }
+
+    static ConsumerGroupDescription description(GroupDescription group, Node coordinator,
+            Set<AclOperation> operations) {
+        boolean isClassic = group.type() == GroupDescription.Type.CLASSIC;
+        if (!group.protocolType().isEmpty() && !group.protocolType().equals("consumer")) {
+            throw new IllegalArgumentException("The group " + group.group() + " is one of " + group.protocolType()
+                    + ", not of consumers: describeClassicGroups() describes it.");
+        }
+        return new ConsumerGroupDescription(group.group(), group.protocolType().isEmpty(), members(group),
                 group.assignor(), isClassic ? GroupType.CLASSIC : GroupType.CONSUMER, GroupState.parse(group.state()),
-                coordinator, null, epoch(group.epoch()), epoch(group.targetEpoch()));
+                coordinator, operations, epoch(group.epoch()), epoch(group.targetEpoch()));
     }
 
     private static Optional<Integer> epoch(int epoch) {

@@ -1,429 +1,433 @@
 package moldau.client.admin;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import moldau.client.Refused;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
 import moldau.client.common.ElectionType;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
-import moldau.client.common.Node;
 import moldau.client.common.TopicCollection;
+import moldau.client.common.TopicPartitionReplica;
 import moldau.client.common.Uuid;
 import moldau.client.common.acl.AclBinding;
 import moldau.client.common.acl.AclBindingFilter;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.ConfigResource;
-import moldau.client.common.errors.ApiException;
-import moldau.client.common.errors.Translation;
+import moldau.client.common.metrics.KafkaMetric;
+import moldau.client.common.quota.ClientQuotaAlteration;
+import moldau.client.common.quota.ClientQuotaFilter;
+import moldau.client.config.AdminSettings;
+import moldau.client.config.ClientKeys;
+import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.wire.Errors;
-import moldau.wire.message.CreateTopicsRequest;
+import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.metrics.LinkMetrics;
+import moldau.client.engine.metrics.TelemetryPush;
 
-/// [Admin] on top of the client whose calls block: each waits on a thread of its own, which costs next to nothing.
+/// [Admin] on top of the client whose calls block. The calls are in classes by their subject, and [Questions] runs them.
 public class KafkaAdminClient extends AdminClient {
+    private static final AtomicInteger UNNAMED = new AtomicInteger();
+
     private final moldau.client.Admin engine;
+    private final ClientRegistry registry;
+    private final Questions questions;
+    private final TopicCalls topicCalls;
+    private final ConfigCalls configCalls;
+    private final GroupCalls groupCalls;
+    private final ReplicaCalls replicaCalls;
+    private final ClusterCalls clusterCalls;
+    private final AccessCalls accessCalls;
+    private final TransactionCalls transactionCalls;
+    private final TelemetryPush telemetry;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     KafkaAdminClient(Map<?, ?> configs) {
+        var given = new Given(configs);
+        if (!given.has(ClientKeys.BOOTSTRAP_SERVERS) && !given.has(ClientKeys.BOOTSTRAP_CONTROLLERS)) {
+            throw new ConfigException("An Admin needs bootstrap.servers, or else bootstrap.controllers.");
+        }
+        if (!given.has(ClientKeys.CLIENT_ID)) {
+            given.values().put(ClientKeys.CLIENT_ID, "adminclient-" + UNNAMED.incrementAndGet());
+        }
+        // A call that may not last as long as one of its requests could never use that time.
+        given.values().putIfAbsent(ClientKeys.DEFAULT_API_TIMEOUT_MS, Math.max(
+                AdminSettings.DEFAULT_API_TIMEOUT_MS.preset(), given.get(ConnectionSettings.REQUEST_TIMEOUT_MS)));
         try {
-            this.engine = moldau.client.Admin.open(new Given(configs).texts());
+            engine = moldau.client.Admin.open(given.texts());
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());
         }
+        try {
+            registry = new ClientRegistry("kafka.admin.client", given.get(ConnectionSettings.CLIENT_ID),
+                    given.values());
+        } catch (RuntimeException e) {
+            engine.close();
+            throw e;
+        }
+        LinkMetrics.register(registry.group("admin-client-metrics"), engine.links());
+        telemetry = new TelemetryPush(engine.links(), engine.links()::bootstrap, registry,
+                given.get(ConnectionSettings.ENABLE_METRICS_PUSH.preset(false)));
+        questions = new Questions(engine.links(), given.get(AdminSettings.RETRIES));
+        topicCalls = new TopicCalls(engine, questions);
+        configCalls = new ConfigCalls(engine, questions);
+        groupCalls = new GroupCalls(engine, questions);
+        replicaCalls = new ReplicaCalls(engine, questions);
+        clusterCalls = new ClusterCalls(engine, questions);
+        accessCalls = new AccessCalls(engine, questions);
+        transactionCalls = new TransactionCalls(engine, questions);
+        engine.links().learnBrokers();
     }
 
     @Override
     public void close(Duration timeout) {
-        engine.close();
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is 0 or more, not " + timeout + ".");
+        if (closed.getAndSet(true)) return;
+        questions.close(timeout, () -> {
+            telemetry.close();
+            registry.close();
+            // An interrupted caller would leave the connections open.
+            boolean interrupted = Thread.interrupted();
+            engine.close();
+            if (interrupted) Thread.currentThread().interrupt();
+        });
     }
 
     @Override
     public CreateTopicsResult createTopics(Collection<NewTopic> newTopics, CreateTopicsOptions options) {
-        var wanted = new LinkedHashMap<String, NewTopic>();
-        for (NewTopic each : newTopics) wanted.put(each.name(), each);
-        return new CreateTopicsResult(Questions.one(options, wanted.keySet(), name -> {
-            var made = engine.createTopic(row(wanted.get(name)), options.shouldValidateOnly());
-            return new CreateTopicsResult.TopicMetadataAndConfig(TopicViews.uuid(made.topicId()),
-                    made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
-        }));
-    }
-
-    private static CreateTopicsRequest.Topic row(NewTopic topic) {
-        var assignments = new ArrayList<CreateTopicsRequest.Assignment>();
-        if (topic.replicasAssignments() != null) {
-            topic.replicasAssignments().forEach((partition, brokers) ->
-                    assignments.add(new CreateTopicsRequest.Assignment(partition, brokers)));
-        }
-        var configs = new ArrayList<CreateTopicsRequest.Config>();
-        if (topic.configs() != null) {
-            topic.configs().forEach((name, value) -> configs.add(new CreateTopicsRequest.Config(name, value)));
-        }
-        return CreateTopicsRequest.Topic.DEFAULT.withName(topic.name()).withNumPartitions(topic.numPartitions())
-                .withReplicationFactor(topic.replicationFactor()).withAssignments(assignments).withConfigs(configs);
+        return topicCalls.createTopics(newTopics, options);
     }
 
     @Override
     public DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
-        if (topics instanceof TopicCollection.TopicNameCollection byName) {
-            return new DeleteTopicsResult(null, Questions.one(options, byName.topicNames(), name -> {
-                engine.deleteTopic(name);
-                return null;
-            }));
-        }
-        Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
-        return new DeleteTopicsResult(Questions.one(options, ids, id -> {
-            engine.deleteTopic(TopicViews.named(TopicViews.names(engine, List.of(id)), id));
-            return null;
-        }), null);
+        return topicCalls.deleteTopics(topics, options);
     }
 
     @Override
     public ListTopicsResult listTopics(ListTopicsOptions options) {
-        return new ListTopicsResult(Questions.later(options, () -> {
-            var found = new TreeMap<String, TopicListing>();
-            for (var each : engine.topics()) {
-                boolean isWanted = options.shouldListInternal() || !each.isInternal();
-                if (isWanted) found.put(each.name(),
-                        new TopicListing(each.name(), TopicViews.uuid(each.topicId()), each.isInternal()));
-            }
-            return found;
-        }));
+        return topicCalls.listTopics(options);
     }
 
     @Override
     public DescribeTopicsResult describeTopics(TopicCollection topics, DescribeTopicsOptions options) {
-        boolean withOperations = options.includeAuthorizedOperations();
-        if (topics instanceof TopicCollection.TopicNameCollection byName) {
-            Collection<String> names = byName.topicNames();
-            return new DescribeTopicsResult(null, Questions.each(options, names,
-                    () -> TopicViews.Described.of(engine, names),
-                    (described, name) -> described.topic(name, withOperations)));
-        }
-        Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
-        return new DescribeTopicsResult(Questions.one(options, ids, id -> {
-            String name = TopicViews.named(TopicViews.names(engine, List.of(id)), id);
-            return TopicViews.Described.of(engine, List.of(name)).topic(name, withOperations);
-        }), null);
+        return topicCalls.describeTopics(topics, options);
     }
 
     @Override
     public CreatePartitionsResult createPartitions(
             Map<String, NewPartitions> newPartitions, CreatePartitionsOptions options) {
-        return new CreatePartitionsResult(Questions.one(options, newPartitions.keySet(), topic -> {
-            NewPartitions wanted = newPartitions.get(topic);
-            engine.createPartitions(topic, wanted.totalCount(), wanted.assignments(), options.validateOnly());
-            return null;
-        }));
-    }
-
-    @Override
-    public DescribeClusterResult describeCluster(DescribeClusterOptions options) {
-        var heard = Questions.later(options, () -> engine.describeCluster(options.includeFencedBrokers()));
-        return new DescribeClusterResult(heard.thenApply(it -> {
-            var nodes = new ArrayList<Node>();
-            for (var each : it.brokers()) nodes.add(TopicViews.node(each));
-            return nodes;
-        }), heard.thenApply(it -> {
-            for (var each : it.brokers()) if (each.brokerId() == it.controllerId()) return TopicViews.node(each);
-            return null;
-        }), heard.thenApply(it -> it.clusterId()), heard.thenApply(it -> options.includeAuthorizedOperations()
-                ? TopicViews.operations(it.clusterAuthorizedOperations()) : null));
-    }
-
-    @Override
-    public DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources, DescribeConfigsOptions options) {
-        return new DescribeConfigsResult(Questions.one(options, resources, each ->
-                ConfigViews.of(engine.configs(each.type().id(), each.name(), null), options)));
-    }
-
-    @Override
-    public AlterConfigsResult incrementalAlterConfigs(
-            Map<ConfigResource, Collection<AlterConfigOp>> configs, AlterConfigsOptions options) {
-        return new AlterConfigsResult(Questions.one(options, configs.keySet(), resource -> {
-            var ops = new ArrayList<moldau.client.Admin.ConfigOp>();
-            for (AlterConfigOp each : configs.get(resource)) {
-                ops.add(new moldau.client.Admin.ConfigOp(
-                        each.configEntry().name(), each.opType().id(), each.configEntry().value()));
-            }
-            engine.alterConfigs(resource.type().id(), resource.name(), ops, options.shouldValidateOnly());
-            return null;
-        }));
+        return topicCalls.createPartitions(newPartitions, options);
     }
 
     @Override
     public DeleteRecordsResult deleteRecords(
             Map<TopicPartition, RecordsToDelete> recordsToDelete, DeleteRecordsOptions options) {
-        var before = new TreeMap<TopicPartition, Long>();
-        recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
-        return new DeleteRecordsResult(Questions.each(options, before.keySet(),
-                () -> engine.deleteRecords(before), (all, partition) -> {
-                    var row = all.get(partition);
-                    short code = row == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : row.errorCode();
-                    check(code, partition);
-                    return new DeletedRecords(row.lowWatermark());
-                }));
-    }
-
-    private static void check(short code, TopicPartition partition) {
-        if (code != Errors.NONE) throw new Refused(code, partition.toString(), null);
+        return topicCalls.deleteRecords(recordsToDelete, options);
     }
 
     @Override
     public ListOffsetsResult listOffsets(
             Map<TopicPartition, OffsetSpec> topicPartitionOffsets, ListOffsetsOptions options) {
-        return new ListOffsetsResult(Questions.one(options, topicPartitionOffsets.keySet(), partition -> {
-            long timestamp = topicPartitionOffsets.get(partition).timestamp();
-            var at = engine.offsets(Map.of(partition, timestamp), options.isolationLevel().id()).get(partition);
-            return new ListOffsetsResult.ListOffsetsResultInfo(at.offset(), at.timestampMs(),
-                    at.leaderEpoch() < 0 ? Optional.empty() : Optional.of(at.leaderEpoch()));
-        }));
+        return topicCalls.listOffsets(topicPartitionOffsets, options);
+    }
+
+    @Override
+    public DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources, DescribeConfigsOptions options) {
+        return configCalls.describeConfigs(resources, options);
+    }
+
+    @Override
+    public AlterConfigsResult incrementalAlterConfigs(
+            Map<ConfigResource, Collection<AlterConfigOp>> configs, AlterConfigsOptions options) {
+        return configCalls.incrementalAlterConfigs(configs, options);
+    }
+
+    @Override
+    public ListConfigResourcesResult listConfigResources(
+            Set<ConfigResource.Type> configResourceTypes, ListConfigResourcesOptions options) {
+        return configCalls.listConfigResources(configResourceTypes, options);
+    }
+
+    @Override
+    public ListClientMetricsResourcesResult listClientMetricsResources(ListClientMetricsResourcesOptions options) {
+        return configCalls.listClientMetricsResources(options);
+    }
+
+    @Override
+    public DescribeClientQuotasResult describeClientQuotas(
+            ClientQuotaFilter filter, DescribeClientQuotasOptions options) {
+        return configCalls.describeClientQuotas(filter, options);
+    }
+
+    @Override
+    public AlterClientQuotasResult alterClientQuotas(
+            Collection<ClientQuotaAlteration> entries, AlterClientQuotasOptions options) {
+        return configCalls.alterClientQuotas(entries, options);
     }
 
     @Override
     public ListGroupsResult listGroups(ListGroupsOptions options) {
-        return new ListGroupsResult(Questions.later(options, () -> {
-            var found = new ArrayList<GroupListing>();
-            var groups = engine.groups().list(
-                    texts(options.groupStates()), texts(options.types()));
-            for (var each : groups) {
-                boolean isWanted = options.protocolTypes().isEmpty()
-                        || options.protocolTypes().contains(each.protocolType());
-                if (isWanted) found.add(GroupViews.listing(each));
-            }
-            return found;
-        }));
-    }
-
-    private static List<String> texts(Set<?> values) {
-        return values.stream().map(Object::toString).toList();
+        return groupCalls.listGroups(options);
     }
 
     @Override
     public ListConsumerGroupsResult listConsumerGroups(ListConsumerGroupsOptions options) {
-        var all = ListGroupsOptions.forConsumerGroups().inGroupStates(options.groupStates())
-                .timeoutMs(options.timeoutMs());
-        if (!options.types().isEmpty()) all.withTypes(options.types());
-        return new ListConsumerGroupsResult(listGroups(all).all().thenApply(groups -> {
-            var found = new ArrayList<ConsumerGroupListing>();
-            for (GroupListing each : groups) {
-                found.add(new ConsumerGroupListing(
-                        each.groupId(), each.groupState(), each.type(), each.protocol().isEmpty()));
-            }
-            return found;
-        }));
+        return groupCalls.listConsumerGroups(options);
     }
 
     @Override
     public DescribeConsumerGroupsResult describeConsumerGroups(
             Collection<String> groupIds, DescribeConsumerGroupsOptions options) {
-        return new DescribeConsumerGroupsResult(Questions.one(options, groupIds, group -> {
-            var at = engine.groups().coordinator(group);
-            return GroupViews.description(
-                    engine.groups().describe(group), new Node(at.nodeId(), at.host(), at.port()));
-        }));
+        return groupCalls.describeConsumerGroups(groupIds, options);
+    }
+
+    @Override
+    public DescribeClassicGroupsResult describeClassicGroups(
+            Collection<String> groupIds, DescribeClassicGroupsOptions options) {
+        return groupCalls.describeClassicGroups(groupIds, options);
+    }
+
+    @Override
+    public DescribeStreamsGroupsResult describeStreamsGroups(
+            Collection<String> groupIds, DescribeStreamsGroupsOptions options) {
+        return groupCalls.describeStreamsGroups(groupIds, options);
+    }
+
+    @Override
+    public RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(
+            String groupId, RemoveMembersFromConsumerGroupOptions options) {
+        return groupCalls.removeMembersFromConsumerGroup(groupId, options);
     }
 
     @Override
     public ListConsumerGroupOffsetsResult listConsumerGroupOffsets(
             Map<String, ListConsumerGroupOffsetsSpec> groupSpecs, ListConsumerGroupOffsetsOptions options) {
-        return new ListConsumerGroupOffsetsResult(Questions.one(options, groupSpecs.keySet(), group ->
-                GroupViews.offsets(options.requireStable() ? engine.groups().committedStable(group)
-                        : engine.groups().committed(group), groupSpecs.get(group).topicPartitions())));
+        return groupCalls.listConsumerGroupOffsets(groupSpecs, options);
+    }
+
+    @Override
+    public ListStreamsGroupOffsetsResult listStreamsGroupOffsets(
+            Map<String, ListStreamsGroupOffsetsSpec> groupSpecs, ListStreamsGroupOffsetsOptions options) {
+        return groupCalls.listStreamsGroupOffsets(groupSpecs, options);
     }
 
     @Override
     public AlterConsumerGroupOffsetsResult alterConsumerGroupOffsets(
             String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, AlterConsumerGroupOffsetsOptions options) {
-        return new AlterConsumerGroupOffsetsResult(Questions.each(options, offsets.keySet(),
-                () -> engine.groups().commitOffsets(groupId, offsets), KafkaAdminClient::done));
+        return groupCalls.alterConsumerGroupOffsets(groupId, offsets, options);
     }
 
-    private static Void done(Map<TopicPartition, Short> codes, TopicPartition partition) {
-        check(codes.getOrDefault(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION), partition);
-        return null;
+    @Override
+    public AlterStreamsGroupOffsetsResult alterStreamsGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, AlterStreamsGroupOffsetsOptions options) {
+        return groupCalls.alterStreamsGroupOffsets(groupId, offsets, options);
     }
 
     @Override
     public DeleteConsumerGroupOffsetsResult deleteConsumerGroupOffsets(
             String groupId, Set<TopicPartition> partitions, DeleteConsumerGroupOffsetsOptions options) {
-        return new DeleteConsumerGroupOffsetsResult(Questions.each(options, partitions,
-                () -> engine.groups().deleteOffsets(groupId, partitions), KafkaAdminClient::done));
+        return groupCalls.deleteConsumerGroupOffsets(groupId, partitions, options);
+    }
+
+    @Override
+    public DeleteStreamsGroupOffsetsResult deleteStreamsGroupOffsets(
+            String groupId, Set<TopicPartition> partitions, DeleteStreamsGroupOffsetsOptions options) {
+        return groupCalls.deleteStreamsGroupOffsets(groupId, partitions, options);
     }
 
     @Override
     public DeleteConsumerGroupsResult deleteConsumerGroups(
             Collection<String> groupIds, DeleteConsumerGroupsOptions options) {
-        return new DeleteConsumerGroupsResult(Questions.one(options, groupIds, group -> {
-            engine.groups().delete(group);
-            return null;
-        }));
+        return groupCalls.deleteConsumerGroups(groupIds, options);
+    }
+
+    @Override
+    public DeleteStreamsGroupsResult deleteStreamsGroups(
+            Collection<String> groupIds, DeleteStreamsGroupsOptions options) {
+        return groupCalls.deleteStreamsGroups(groupIds, options);
     }
 
     @Override
     public ElectLeadersResult electLeaders(
             ElectionType electionType, Set<TopicPartition> partitions, ElectLeadersOptions options) {
-        return new ElectLeadersResult(Questions.later(options, () -> {
-            var found = new TreeMap<TopicPartition, Optional<Throwable>>();
-            engine.replicas().elect(partitions, electionType == ElectionType.UNCLEAN).forEach((partition, outcome) ->
-                    found.put(partition, outcome.error() == Errors.NONE ? Optional.empty()
-                            : Optional.of(Translation.of(outcome.error(), outcome.words()))));
-            return found;
-        }));
+        return replicaCalls.electLeaders(electionType, partitions, options);
     }
 
     @Override
     public AlterPartitionReassignmentsResult alterPartitionReassignments(
             Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments,
             AlterPartitionReassignmentsOptions options) {
-        var wanted = new TreeMap<TopicPartition, List<Integer>>();
-        reassignments.forEach((partition, to) ->
-                wanted.put(partition, to.map(NewPartitionReassignment::targetReplicas).orElse(List.of())));
-        return new AlterPartitionReassignmentsResult(Questions.each(options, wanted.keySet(),
-                () -> engine.replicas().move(wanted, options.allowReplicationFactorChange()), (all, partition) -> {
-                    var outcome = all.get(partition);
-                    if (outcome == null) check(Errors.UNKNOWN_TOPIC_OR_PARTITION, partition);
-                    else if (outcome.error() != Errors.NONE) {
-                        throw new Refused(outcome.error(), partition.toString(), outcome.words());
-                    }
-                    return null;
-                }));
+        return replicaCalls.alterPartitionReassignments(reassignments, options);
     }
 
     @Override
     public ListPartitionReassignmentsResult listPartitionReassignments(
             Optional<Set<TopicPartition>> partitions, ListPartitionReassignmentsOptions options) {
-        return new ListPartitionReassignmentsResult(Questions.later(options, () -> {
-            var found = new TreeMap<TopicPartition, PartitionReassignment>();
-            engine.replicas().moving().forEach((partition, row) -> {
-                boolean isWanted = partitions.isEmpty() || partitions.get().contains(partition);
-                if (isWanted) found.put(partition, new PartitionReassignment(
-                        row.replicas(), row.addingReplicas(), row.removingReplicas()));
-            });
-            return found;
-        }));
+        return replicaCalls.listPartitionReassignments(partitions, options);
     }
 
     @Override
     public DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers, DescribeLogDirsOptions options) {
-        return new DescribeLogDirsResult(Questions.one(options, brokers, broker -> {
-            var found = new TreeMap<String, LogDirDescription>();
-            for (var each : engine.replicas().logDirs(broker)) {
-                var replicas = new TreeMap<TopicPartition, ReplicaInfo>();
-                for (var topic : each.topics()) {
-                    for (var row : topic.partitions()) {
-                        replicas.put(new TopicPartition(topic.name(), row.partitionIndex()),
-                                new ReplicaInfo(row.partitionSize(), row.offsetLag(), row.isFutureKey()));
-                    }
-                }
-                ApiException why = each.errorCode() == Errors.NONE ? null
-                        : (ApiException) Translation.of(each.errorCode(), each.logDir());
-                found.put(each.logDir(), new LogDirDescription(
-                        why, replicas, each.totalBytes(), each.usableBytes(), each.isCordoned()));
-            }
-            return found;
-        }));
+        return replicaCalls.describeLogDirs(brokers, options);
+    }
+
+    @Override
+    public AlterReplicaLogDirsResult alterReplicaLogDirs(
+            Map<TopicPartitionReplica, String> replicaAssignment, AlterReplicaLogDirsOptions options) {
+        return replicaCalls.alterReplicaLogDirs(replicaAssignment, options);
+    }
+
+    @Override
+    public DescribeReplicaLogDirsResult describeReplicaLogDirs(
+            Collection<TopicPartitionReplica> replicas, DescribeReplicaLogDirsOptions options) {
+        return replicaCalls.describeReplicaLogDirs(replicas, options);
+    }
+
+    @Override
+    public DescribeClusterResult describeCluster(DescribeClusterOptions options) {
+        return clusterCalls.describeCluster(options);
+    }
+
+    @Override
+    public DescribeFeaturesResult describeFeatures(DescribeFeaturesOptions options) {
+        return clusterCalls.describeFeatures(options);
+    }
+
+    @Override
+    public UpdateFeaturesResult updateFeatures(
+            Map<String, FeatureUpdate> featureUpdates, UpdateFeaturesOptions options) {
+        return clusterCalls.updateFeatures(featureUpdates, options);
+    }
+
+    @Override
+    public DescribeMetadataQuorumResult describeMetadataQuorum(DescribeMetadataQuorumOptions options) {
+        return clusterCalls.describeMetadataQuorum(options);
+    }
+
+    @Override
+    public AddRaftVoterResult addRaftVoter(
+            int voterId, Uuid voterDirectoryId, Set<RaftVoterEndpoint> endpoints, AddRaftVoterOptions options) {
+        return clusterCalls.addRaftVoter(voterId, voterDirectoryId, endpoints, options);
+    }
+
+    @Override
+    public RemoveRaftVoterResult removeRaftVoter(int voterId, Uuid voterDirectoryId, RemoveRaftVoterOptions options) {
+        return clusterCalls.removeRaftVoter(voterId, voterDirectoryId, options);
+    }
+
+    @Override
+    public UnregisterBrokerResult unregisterBroker(int brokerId, UnregisterBrokerOptions options) {
+        return clusterCalls.unregisterBroker(brokerId, options);
+    }
+
+    @Override
+    public UnregisterControllerResult unregisterController(int controllerId, UnregisterControllerOptions options) {
+        return clusterCalls.unregisterController(controllerId, options);
     }
 
     @Override
     public CreateAclsResult createAcls(Collection<AclBinding> acls, CreateAclsOptions options) {
-        return new CreateAclsResult(Questions.each(
-                options, acls, () -> AclViews.create(engine.links(), acls), AclViews::done));
+        return accessCalls.createAcls(acls, options);
     }
 
     @Override
     public DeleteAclsResult deleteAcls(Collection<AclBindingFilter> filters, DeleteAclsOptions options) {
-        return new DeleteAclsResult(Questions.each(
-                options, filters, () -> AclViews.delete(engine.links(), filters), AclViews::deleted));
+        return accessCalls.deleteAcls(filters, options);
     }
 
     @Override
     public DescribeAclsResult describeAcls(AclBindingFilter filter, DescribeAclsOptions options) {
-        return new DescribeAclsResult(Questions.later(options, () -> AclViews.describe(engine.links(), filter)));
+        return accessCalls.describeAcls(filter, options);
     }
 
     @Override
     public AlterUserScramCredentialsResult alterUserScramCredentials(
             List<UserScramCredentialAlteration> alterations, AlterUserScramCredentialsOptions options) {
-        var byUser = new LinkedHashMap<String, List<UserScramCredentialAlteration>>();
-        for (var each : alterations) byUser.computeIfAbsent(each.user(), _ -> new ArrayList<>()).add(each);
-        return new AlterUserScramCredentialsResult(Questions.one(options, byUser.keySet(), user -> {
-            engine.users().alter(UserViews.request(byUser.get(user)));
-            return null;
-        }));
+        return accessCalls.alterUserScramCredentials(alterations, options);
     }
 
     @Override
     public DescribeUserScramCredentialsResult describeUserScramCredentials(
             List<String> users, DescribeUserScramCredentialsOptions options) {
-        return new DescribeUserScramCredentialsResult(Questions.later(options, () ->
-                UserViews.descriptions(engine.users().describe(users == null ? List.of() : users))));
+        return accessCalls.describeUserScramCredentials(users, options);
+    }
+
+    @Override
+    public CreateDelegationTokenResult createDelegationToken(CreateDelegationTokenOptions options) {
+        return accessCalls.createDelegationToken(options);
+    }
+
+    @Override
+    public RenewDelegationTokenResult renewDelegationToken(byte[] hmac, RenewDelegationTokenOptions options) {
+        return accessCalls.renewDelegationToken(hmac, options);
+    }
+
+    @Override
+    public ExpireDelegationTokenResult expireDelegationToken(byte[] hmac, ExpireDelegationTokenOptions options) {
+        return accessCalls.expireDelegationToken(hmac, options);
+    }
+
+    @Override
+    public DescribeDelegationTokenResult describeDelegationToken(DescribeDelegationTokenOptions options) {
+        return accessCalls.describeDelegationToken(options);
     }
 
     @Override
     public DescribeProducersResult describeProducers(
             Collection<TopicPartition> partitions, DescribeProducersOptions options) {
-        int broker = options.brokerId().orElse(TransactionStates.LEADER);
-        return new DescribeProducersResult(Questions.one(options, partitions, each ->
-                TransactionViews.producers(engine.transactions().producers(each, broker))));
+        return transactionCalls.describeProducers(partitions, options);
     }
 
     @Override
     public DescribeTransactionsResult describeTransactions(
             Collection<String> transactionalIds, DescribeTransactionsOptions options) {
-        return new DescribeTransactionsResult(Questions.one(options, transactionalIds, each ->
-                TransactionViews.description(engine.transactions().describe(each))));
+        return transactionCalls.describeTransactions(transactionalIds, options);
     }
 
     @Override
     public ListTransactionsResult listTransactions(ListTransactionsOptions options) {
-        return new ListTransactionsResult(Questions.later(options, () ->
-                TransactionViews.listed(engine.transactions().list(TransactionViews.request(options)))));
+        return transactionCalls.listTransactions(options);
     }
 
     @Override
     public AbortTransactionResult abortTransaction(AbortTransactionSpec spec, AbortTransactionOptions options) {
-        return new AbortTransactionResult(Questions.later(options, () -> {
-            engine.transactions().abort(
-                    spec.topicPartition(), spec.producerId(), spec.producerEpoch(), spec.coordinatorEpoch());
-            return null;
-        }));
+        return transactionCalls.abortTransaction(spec, options);
     }
 
     @Override
     public FenceProducersResult fenceProducers(Collection<String> transactionalIds, FenceProducersOptions options) {
-        return new FenceProducersResult(Questions.one(options, transactionalIds, each -> {
-            var next = engine.transactions().terminate(each);
-            return new FenceProducersResult.Next(next.producerId(), next.producerEpoch());
-        }));
+        return transactionCalls.fenceProducers(transactionalIds, options);
     }
 
     @Override
     public TerminateTransactionResult forceTerminateTransaction(
             String transactionalId, TerminateTransactionOptions options) {
-        return new TerminateTransactionResult(Questions.later(options, () -> {
-            engine.transactions().terminate(transactionalId);
-            return null;
-        }));
+        return transactionCalls.forceTerminateTransaction(transactionalId, options);
     }
 
-    /// @throws IllegalStateException always: this client sends no telemetry
+    @Override
+    public void registerMetricForSubscription(KafkaMetric metric) {
+        telemetry.add(metric);
+    }
+
+    @Override
+    public void unregisterMetricFromSubscription(KafkaMetric metric) {
+        telemetry.remove(metric);
+    }
+
     @Override
     public Uuid clientInstanceId(Duration timeout) {
-        throw new IllegalStateException("This client sends no telemetry, so it has no instance id.");
+        return telemetry.instanceId(timeout);
     }
 
-    /// None yet.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        return Map.of();
+        return registry.view();
     }
 }

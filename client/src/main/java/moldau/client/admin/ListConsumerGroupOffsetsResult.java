@@ -16,19 +16,13 @@ public class ListConsumerGroupOffsetsResult {
     /// Of the only group that was asked for.
     public KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> partitionsToOffsetAndMetadata() {
         if (futures.size() != 1) {
-            throw new IllegalStateException("Offsets from multiple consumer groups were requested."
-                    + " Use partitionsToOffsetAndMetadata(groupId) instead to get future for a specific group.");
+            throw new IllegalStateException("Several groups were asked for: say which one is meant.");
         }
         return futures.values().iterator().next();
     }
 
     public KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> partitionsToOffsetAndMetadata(String groupId) {
-        KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> future = futures.get(groupId);
-        if (future == null) {
-            throw new IllegalArgumentException(
-                    "Offsets for consumer group \"" + groupId + "\" were not requested.");
-        }
-        return future;
+        return Answers.asked(futures, groupId);
     }
 
     public KafkaFuture<Map<String, Map<TopicPartition, OffsetAndMetadata>>> all() {

@@ -1,6 +1,8 @@
 package moldau.client.admin;
 
 import java.util.Set;
+import java.util.stream.Collectors;
+import moldau.client.common.ConsumerGroupState;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 
@@ -27,5 +29,18 @@ public class ListConsumerGroupsOptions extends AbstractOptions<ListConsumerGroup
 
     public Set<GroupType> types() {
         return types;
+    }
+
+    /// @deprecated states are a [GroupState]
+    @Deprecated
+    public ListConsumerGroupsOptions inStates(Set<ConsumerGroupState> states) {
+        return inGroupStates(states == null ? null
+                : states.stream().map(it -> GroupState.parse(it.toString())).collect(Collectors.toSet()));
+    }
+
+    /// @deprecated states are a [GroupState]
+    @Deprecated
+    public Set<ConsumerGroupState> states() {
+        return groupStates.stream().map(it -> ConsumerGroupState.parse(it.toString())).collect(Collectors.toSet());
     }
 }

@@ -12,4 +12,9 @@ public class ListTopicsOptions extends AbstractOptions<ListTopicsOptions> {
     public boolean shouldListInternal() {
         return listInternal;
     }
+
+    @Override
+    public ListTopicsOptions timeoutMs(Integer timeoutMs) {
+        return super.timeoutMs(timeoutMs);
+    }
 }

@@ -1,6 +1,8 @@
 package moldau.client.admin;
 
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a member of a group is.
 ///
@@ -9,4 +11,42 @@ import java.util.Optional;
 public record MemberDescription(
         String consumerId, Optional<String> groupInstanceId, Optional<String> rackId, String clientId, String host,
         MemberAssignment assignment, Optional<MemberAssignment> targetAssignment, Optional<Integer> memberEpoch,
-        Optional<Boolean> upgraded) {}
+        Optional<Boolean> upgraded) {
+    public MemberDescription {
+        consumerId = Objects.toString(consumerId, "");
+        clientId = Objects.toString(clientId, "");
+        host = Objects.toString(host, "");
+        assignment = assignment == null ? new MemberAssignment(Set.of()) : assignment;
+    }
+
+    /// @deprecated it leaves out what newer brokers tell
+    @Deprecated
+    public MemberDescription(String memberId, Optional<String> groupInstanceId, String clientId, String host,
+            MemberAssignment assignment, Optional<MemberAssignment> targetAssignment, Optional<Integer> memberEpoch,
+            Optional<Boolean> upgraded) {
+        this(memberId, groupInstanceId, Optional.empty(), clientId, host, assignment, targetAssignment, memberEpoch,
+                upgraded);
+    }
+
+    /// @deprecated it leaves out what newer brokers tell
+    @Deprecated
+    public MemberDescription(String memberId, Optional<String> groupInstanceId, String clientId, String host,
+            MemberAssignment assignment, Optional<MemberAssignment> targetAssignment) {
+        this(memberId, groupInstanceId, clientId, host, assignment, targetAssignment, Optional.empty(),
+                Optional.empty());
+    }
+
+    /// @deprecated it leaves out what newer brokers tell
+    @Deprecated
+    public MemberDescription(
+            String memberId, Optional<String> groupInstanceId, String clientId, String host,
+                    MemberAssignment assignment) {
+        this(memberId, groupInstanceId, clientId, host, assignment, Optional.empty());
+    }
+
+    /// @deprecated it leaves out what newer brokers tell
+    @Deprecated
+    public MemberDescription(String memberId, String clientId, String host, MemberAssignment assignment) {
+        this(memberId, Optional.empty(), clientId, host, assignment);
+    }
+}

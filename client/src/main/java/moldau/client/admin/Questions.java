@@ -1,11 +1,16 @@
 package moldau.client.admin;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,45 +19,161 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
 
-/// Questions that block, asked without waiting. What they throw is said in the words of programs written for Kafka.
+/// The calls of one [Admin] that are under way. Each blocks on a thread of its own and is repeated until its time is
+/// over; what it throws is said in the words of programs written for Kafka.
 final class Questions {
-    private Questions() {}
+    /// Errors that say that somebody else is to be asked, or the same one a moment later.
+    private static final Set<Short> PASSING = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_COORDINATOR,
+            Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_LEADER_OR_FOLLOWER,
+            Errors.LEADER_NOT_AVAILABLE);
 
-    static <A> KafkaFuture<A> later(AbstractOptions<?> options, Supplier<A> question) {
+    private final int defaultTimeoutMs;
+    private final int retries;
+    private final Links links;
+    private final Map<Thread, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private boolean closing;
+
+    Questions(Links links, int retries) {
+        this.links = links;
+        this.defaultTimeoutMs = (int) links.timeoutMs();
+        this.retries = retries;
+    }
+
+    <A> KafkaFuture<A> later(AbstractOptions<?> options, Supplier<A> question) {
         return KafkaFuture.of(asked(options, question));
+    }
+
+    /// A question that has no answer but that it is done.
+    KafkaFuture<Void> done(AbstractOptions<?> options, Runnable order) {
+        return later(options, () -> {
+            order.run();
+            return null;
+        });
     }
 
     /// One question with an answer for each of many.
     ///
     /// @param answer takes each one's part; may throw why there is none
-    static <K, A, V> Map<K, KafkaFuture<V>> each(
+    <K, A, V> Map<K, KafkaFuture<V>> each(
             AbstractOptions<?> options, Collection<K> keys, Supplier<A> question, BiFunction<A, K, V> answer) {
-        CompletableFuture<A> all = asked(options, question);
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
+        if (keys.isEmpty()) return futures;
+        var all = new CompletableFuture<A>();
         for (K key : keys) futures.put(key, KafkaFuture.of(said(all.thenApply(it -> answer.apply(it, key)))));
+        start(options, question, all);
         return futures;
     }
 
     /// A question for each of many.
-    static <K, V> Map<K, KafkaFuture<V>> one(
-            AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
+    <K, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-        for (K key : keys) futures.put(key, later(options, () -> question.apply(key)));
+        for (K key : keys) futures.computeIfAbsent(key, _ -> later(options, () -> question.apply(key)));
         return futures;
     }
 
-    private static <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question) {
+    /// A question for each entry, as it is now: the caller may change its map afterwards.
+    <K, W, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Map<K, W> wishes, BiFunction<K, W, V> question) {
+        var futures = new LinkedHashMap<K, KafkaFuture<V>>();
+        wishes.forEach((key, wish) -> futures.put(key, later(options, () -> question.apply(key, wish))));
+        return futures;
+    }
+
+    private <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question) {
         var answer = new CompletableFuture<A>();
-        Thread.ofVirtual().start(() -> {
+        CompletableFuture<A> said = said(answer);
+        start(options, question, answer);
+        return said;
+    }
+
+    private <A> void start(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer) {
+        int timeoutMs = Objects.requireNonNullElse(options.timeoutMs(), defaultTimeoutMs);
+        var lastFailure = new AtomicReference<RuntimeException>();
+        var inTime = new CompletableFuture<Void>();
+        Thread thread = Thread.ofVirtual().name("admin-call").unstarted(() -> {
             try {
-                answer.complete(question.get());
-            } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                A found = persist(options, question, answer, lastFailure);
+                inTime.complete(null);
+                answer.complete(found);
+            } catch (RuntimeException | Error failed) {
+                if (inTime.complete(null)) answer.completeExceptionally(failed);
+            } finally {
+                underWay.remove(Thread.currentThread());
             }
         });
-        Integer timeoutMs = options.timeoutMs();
-        return said(timeoutMs == null ? answer : answer.orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
+        synchronized (this) {
+            if (closing) {
+                answer.completeExceptionally(new IllegalStateException("This Admin is closed: make another."));
+                return;
+            }
+            underWay.put(thread, answer);
+            thread.start();
+        }
+        // What programs chain to a future may block, and so must not run on the JDK's one thread for timeouts.
+        inTime.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionallyAsync(_ -> {
+            thread.interrupt();
+            RuntimeException why = lastFailure.get();
+            answer.completeExceptionally(new TimeoutException("The call was not answered within " + timeoutMs + " ms"
+                    + (why == null ? "." : ": " + why.getMessage()), why));
+            return null;
+        }, Thread::startVirtualThread);
+    }
+
+    private <A> A persist(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer,
+            AtomicReference<RuntimeException> lastFailure) {
+        for (int failures = 1;; failures++) {
+            try {
+                return question.get();
+            } catch (Unreachable | Refused failed) {
+                if (!passes(failed, options) || failures > retries || answer.isDone()) throw failed;
+                lastFailure.set(failed);
+            }
+            try {
+                Thread.sleep(links.patience().retry().ms(failures, links.random()));
+            } catch (InterruptedException _) {
+                throw Unreachable.interrupted();
+            }
+        }
+    }
+
+    private static boolean passes(RuntimeException failure, AbstractOptions<?> options) {
+        if (!(failure instanceof Refused refused)) return !((Unreachable) failure).isInterruption();
+        return refused.code() != Errors.THROTTLING_QUOTA_EXCEEDED
+                ? PASSING.contains(refused.code()) : switch (options) {
+            case CreateTopicsOptions it -> it.shouldRetryOnQuotaViolation();
+            case CreatePartitionsOptions it -> it.shouldRetryOnQuotaViolation();
+            case DeleteTopicsOptions it -> it.shouldRetryOnQuotaViolation();
+            default -> false;
+        };
+    }
+
+    /// Takes no more calls, gives those under way their time, fails the rest, and then runs `last`.
+    void close(Duration timeout, Runnable last) {
+        synchronized (this) {
+            closing = true;
+        }
+        Runnable finish = () -> {
+            await(timeout);
+            underWay.forEach((thread, answer) -> {
+                var cut = new TimeoutException("The Admin was closed before the answer came.");
+                if (answer.completeExceptionally(cut)) thread.interrupt();
+            });
+            last.run();
+        };
+        // What is chained to a future runs on its call's thread, which cannot wait for itself.
+        if (underWay.containsKey(Thread.currentThread())) Thread.startVirtualThread(finish);
+        else finish.run();
+    }
+
+    private void await(Duration timeout) {
+        long began = System.nanoTime();
+        try {
+            for (Thread each : underWay.keySet()) each.join(timeout.minusNanos(System.nanoTime() - began));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static <A> CompletableFuture<A> said(CompletableFuture<A> answer) {
@@ -64,8 +185,6 @@ final class Questions {
             case CompletionException wrapped when wrapped.getCause() != null -> translated(wrapped.getCause());
             case Refused refused -> Translation.of(refused);
             case Unreachable silent -> Translation.of(silent);
-            case java.util.concurrent.TimeoutException late ->
-                    new TimeoutException("The call was not answered in the time that it had", late);
             default -> why;
         };
     }

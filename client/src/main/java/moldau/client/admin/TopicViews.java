@@ -78,19 +78,22 @@ final class TopicViews {
         return new Uuid(id.high(), id.low());
     }
 
+    static moldau.wire.Uuid uuid(Uuid id) {
+        return new moldau.wire.Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
     /// Names of topics by their ids; those that are not there are left out.
     static Map<Uuid, String> names(moldau.client.Admin engine, Collection<Uuid> ids) {
         var wanted = new ArrayList<MetadataRequest.Topic>();
-        for (Uuid each : ids) {
-            wanted.add(new MetadataRequest.Topic(
-                    new moldau.wire.Uuid(each.getMostSignificantBits(), each.getLeastSignificantBits()), null));
-        }
+        for (Uuid each : ids) wanted.add(new MetadataRequest.Topic(uuid(each), null));
         var names = new HashMap<Uuid, String>();
         if (wanted.isEmpty()) return names;
         var answer = engine.links().askAny(MetadataRequest.DEFAULT.withTopics(wanted)
                 .withAllowAutoTopicCreation(false), MetadataResponse.class);
         for (var each : answer.topics()) {
-            if (each.errorCode() == Errors.NONE) names.put(uuid(each.topicId()), each.name());
+            if (each.errorCode() == Errors.UNKNOWN_TOPIC_ID) continue;
+            Refused.check(each.errorCode(), "topic " + uuid(each.topicId()), null);
+            names.put(uuid(each.topicId()), each.name());
         }
         return names;
     }

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.common.errors.InvalidRequestException;
+import moldau.client.common.errors.UnacceptableCredentialException;
+import moldau.client.common.errors.UnsupportedSaslMechanismException;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 
 /// Log-ins by SCRAM between programs and the protocol.
@@ -29,9 +30,9 @@ final class UserViews {
     private static AlterUserScramCredentialsRequest.Upsertion upsertion(UserScramCredentialUpsertion wanted) {
         ScramCredentialInfo info = wanted.credentialInfo();
         var mechanism = moldau.wire.ScramMechanism.of(info.mechanism().type());
-        if (mechanism == null) throw new InvalidRequestException("There is no mechanism " + info.mechanism());
-        if (wanted.password().length == 0) throw new InvalidRequestException("The password is empty");
-        if (info.iterations() <= 0) throw new InvalidRequestException("Iterations begin at 1");
+        if (mechanism == null) throw new UnsupportedSaslMechanismException("There is no mechanism " + info.mechanism());
+        if (wanted.password().length == 0) throw new UnacceptableCredentialException("The password is empty");
+        if (info.iterations() <= 0) throw new UnacceptableCredentialException("Iterations begin at 1");
         return new AlterUserScramCredentialsRequest.Upsertion(wanted.user(), mechanism.code(), info.iterations(),
                 wanted.salt(), mechanism.salted(
                         new String(wanted.password(), StandardCharsets.UTF_8), wanted.salt(), info.iterations()));

@@ -1,6 +1,7 @@
 package moldau.client.net;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,7 @@ public final class Links implements AutoCloseable {
     private Patience patience = Patience.STANDARD;
     /// Changed on the loop, read by any thread.
     private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
+    private final LinkTally tally = new LinkTally();
     private Network network;
     private volatile MetadataResponse brokers;
     /// What a broker last said of the cluster's features.
@@ -133,7 +135,7 @@ public final class Links implements AutoCloseable {
             // Said below.
         }
         throw new IllegalArgumentException(
-                "Invalid url in bootstrap.servers: " + text + "; expected host:port");
+                "bootstrap.servers has '" + text + "' where a host:port belongs");
     }
 
     public List<Endpoint> bootstrap() {
@@ -157,6 +159,10 @@ public final class Links implements AutoCloseable {
     /// How long to wait for what, and when to begin anew.
     public Patience patience() {
         return patience;
+    }
+
+    public LinkTally tally() {
+        return tally;
     }
 
     public Random random() {
@@ -202,9 +208,12 @@ public final class Links implements AutoCloseable {
             answer.completeExceptionally(new Unreachable("the client is closed"));
             return answer;
         }
+        long askedNanos = nowNanos();
+        tally.requests.increment();
         loop.insist(() -> link(at, way(request)).ask(request, versionMax, timeoutMs, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
+                tally.answered(nowNanos() - askedNanos);
                 answer.complete(response);
             }
 
@@ -271,6 +280,7 @@ public final class Links implements AutoCloseable {
     }
 
     private void greeted(ApiVersionsResponse answer) {
+        tally.connections.increment();
         if (answer.finalizedFeaturesEpoch() >= greeting.finalizedFeaturesEpoch()) greeting = answer;
     }
 
@@ -290,7 +300,7 @@ public final class Links implements AutoCloseable {
         long deadlineMs = nowMs() + timeoutMs;
         Unreachable last = null;
         do {
-            for (Endpoint each : soonestFirst(bootstrap)) {
+            for (Endpoint each : soonestFirst(entrances())) {
                 try {
                     return type.cast(await(ask(each, request), deadlineMs));
                 } catch (Unreachable unreachable) {
@@ -300,6 +310,22 @@ public final class Links implements AutoCloseable {
             // Refused at once by everybody: a short command should say so rather than wait.
         } while (nowMs() + RETRY_MS < deadlineMs && pause(last));
         throw new Unreachable(last == null ? "no bootstrap server given" : last.getMessage());
+    }
+
+    /// The bootstrap servers, then the other brokers that have been heard of: a client outlives the former.
+    private List<Endpoint> entrances() {
+        MetadataResponse known = brokers;
+        if (known == null) return bootstrap;
+        var all = new LinkedHashSet<>(bootstrap);
+        for (var each : known.brokers()) all.add(new Endpoint(each.host(), each.port()));
+        return List.copyOf(all);
+    }
+
+    /// Asks who the brokers are, without waiting for it.
+    public void learnBrokers() {
+        if (controllers != null || bootstrap.isEmpty()) return;
+        askSomebody(MetadataRequest.DEFAULT.withTopics(List.of()), bootstrap)
+                .thenAccept(answer -> brokers = (MetadataResponse) answer);
     }
 
     /// Waits a little before something is tried again.

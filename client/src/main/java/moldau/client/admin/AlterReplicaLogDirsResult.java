@@ -1,0 +1,22 @@
+package moldau.client.admin;
+
+import java.util.Map;
+import moldau.client.common.KafkaFuture;
+import moldau.client.common.TopicPartitionReplica;
+
+/// Whether the move of each replica has begun.
+public class AlterReplicaLogDirsResult {
+    private final Map<TopicPartitionReplica, KafkaFuture<Void>> futures;
+
+    AlterReplicaLogDirsResult(Map<TopicPartitionReplica, KafkaFuture<Void>> futures) {
+        this.futures = futures;
+    }
+
+    public Map<TopicPartitionReplica, KafkaFuture<Void>> values() {
+        return futures;
+    }
+
+    public KafkaFuture<Void> all() {
+        return Answers.all(futures);
+    }
+}

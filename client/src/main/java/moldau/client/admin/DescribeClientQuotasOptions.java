@@ -1,0 +1,5 @@
+package moldau.client.admin;
+
+/// How quotas are looked for.
+public class DescribeClientQuotasOptions extends AbstractOptions<DescribeClientQuotasOptions> {
+}

@@ -1,0 +1,16 @@
+package moldau.client.admin;
+
+import moldau.client.common.KafkaFuture;
+
+/// The features of a cluster.
+public class DescribeFeaturesResult {
+    private final KafkaFuture<FeatureMetadata> future;
+
+    protected DescribeFeaturesResult(KafkaFuture<FeatureMetadata> future) {
+        this.future = future;
+    }
+
+    public KafkaFuture<FeatureMetadata> featureMetadata() {
+        return future;
+    }
+}

@@ -1,0 +1,5 @@
+package moldau.client.admin;
+
+/// How the quorum is described.
+public class DescribeMetadataQuorumOptions extends AbstractOptions<DescribeMetadataQuorumOptions> {
+}

@@ -1,0 +1,16 @@
+package moldau.client.admin;
+
+import moldau.client.common.KafkaFuture;
+
+/// When a token ends, or has ended.
+public class ExpireDelegationTokenResult {
+    private final KafkaFuture<Long> future;
+
+    ExpireDelegationTokenResult(KafkaFuture<Long> future) {
+        this.future = future;
+    }
+
+    public KafkaFuture<Long> expiryTimestamp() {
+        return future;
+    }
+}

@@ -1,0 +1,24 @@
+package moldau.client.admin;
+
+/// The level that a feature is to have; 0 turns it off.
+public record FeatureUpdate(short maxVersionLevel, UpgradeType upgradeType) {
+    public FeatureUpdate {
+        if (maxVersionLevel < 0) throw new IllegalArgumentException("Levels begin at 0, not " + maxVersionLevel + ".");
+        if (maxVersionLevel == 0 && upgradeType == UpgradeType.UPGRADE) {
+            throw new IllegalArgumentException("Level 0 turns a feature off, which is a downgrade: say so.");
+        }
+    }
+
+    /// Which way the level may go, and whether metadata may be lost by it.
+    public enum UpgradeType {
+        UNKNOWN, UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE;
+
+        public byte code() {
+            return (byte) ordinal();
+        }
+
+        public static UpgradeType fromCode(int code) {
+            return code > 0 && code < values().length ? values()[code] : UNKNOWN;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package moldau.client.admin;
+
+import java.util.Locale;
+import java.util.Objects;
+
+/// A listener of a controller.
+///
+/// @param listener its name, in upper case
+public record RaftVoterEndpoint(String listener, String host, int port) {
+    public RaftVoterEndpoint {
+        if (listener == null || listener.isEmpty() || !listener.equals(listener.trim().toUpperCase(Locale.ROOT))) {
+            throw new IllegalArgumentException(
+                    "A listener has a name in upper case, without spaces around it, not '" + listener + "'.");
+        }
+        Objects.requireNonNull(host, "host");
+    }
+
+    /// @deprecated [#listener] says the same
+    @Deprecated
+    public String name() {
+        return listener;
+    }
+
+    @Override
+    public String toString() {
+        return listener + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

@@ -1,0 +1,16 @@
+package moldau.client.admin;
+
+import moldau.client.common.KafkaFuture;
+
+/// Whether a controller has lost its vote.
+public class RemoveRaftVoterResult {
+    private final KafkaFuture<Void> future;
+
+    RemoveRaftVoterResult(KafkaFuture<Void> future) {
+        this.future = future;
+    }
+
+    public KafkaFuture<Void> all() {
+        return future;
+    }
+}

@@ -1,0 +1,16 @@
+package moldau.client.admin;
+
+import moldau.client.common.KafkaFuture;
+
+/// Until when a renewed token lasts.
+public class RenewDelegationTokenResult {
+    private final KafkaFuture<Long> future;
+
+    RenewDelegationTokenResult(KafkaFuture<Long> future) {
+        this.future = future;
+    }
+
+    public KafkaFuture<Long> expiryTimestamp() {
+        return future;
+    }
+}

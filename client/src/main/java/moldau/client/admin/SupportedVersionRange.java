@@ -1,0 +1,12 @@
+package moldau.client.admin;
+
+/// The levels of a feature that a node's software knows.
+public record SupportedVersionRange(short minVersion, short maxVersion) {
+    public SupportedVersionRange {
+        check(minVersion, maxVersion);
+    }
+
+    static void check(short min, short max) {
+        if (min < 0 || max < min) throw new IllegalArgumentException(min + " to " + max + " is no range of levels.");
+    }
+}

@@ -1,0 +1,137 @@
+package moldau.client.admin;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.common.TopicCollection;
+import moldau.client.common.Uuid;
+import moldau.client.common.errors.ApiException;
+import moldau.client.common.errors.Translation;
+import moldau.wire.Errors;
+import moldau.wire.message.CreateTopicsRequest;
+
+/// The calls of [Admin] about topics and their offsets.
+final class TopicCalls {
+    private final moldau.client.Admin engine;
+    private final Questions questions;
+
+    TopicCalls(moldau.client.Admin engine, Questions questions) {
+        this.engine = engine;
+        this.questions = questions;
+    }
+
+    CreateTopicsResult createTopics(Collection<NewTopic> newTopics, CreateTopicsOptions options) {
+        var wanted = new LinkedHashMap<String, CreateTopicsRequest.Topic>();
+        for (NewTopic each : newTopics) wanted.putIfAbsent(each.name(), row(each));
+        return new CreateTopicsResult(questions.one(options, wanted, (_, topic) -> {
+            var made = engine.createTopic(topic, options.shouldValidateOnly());
+            if (made.topicConfigErrorCode() != Errors.NONE) {
+                return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
+                        made.topicConfigErrorCode(), "The topic is made, but the caller may not see its configs."));
+            }
+            return new CreateTopicsResult.TopicMetadataAndConfig(TopicViews.uuid(made.topicId()),
+                    made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
+        }));
+    }
+
+    private static CreateTopicsRequest.Topic row(NewTopic topic) {
+        var assignments = new ArrayList<CreateTopicsRequest.Assignment>();
+        if (topic.replicasAssignments() != null) {
+            topic.replicasAssignments().forEach((partition, brokers) ->
+                    assignments.add(new CreateTopicsRequest.Assignment(partition, brokers)));
+        }
+        var configs = new ArrayList<CreateTopicsRequest.Config>();
+        if (topic.configs() != null) {
+            topic.configs().forEach((name, value) -> configs.add(new CreateTopicsRequest.Config(name, value)));
+        }
+        return CreateTopicsRequest.Topic.DEFAULT.withName(topic.name()).withNumPartitions(topic.numPartitions())
+                .withReplicationFactor(topic.replicationFactor()).withAssignments(assignments).withConfigs(configs);
+    }
+
+    DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
+        if (topics instanceof TopicCollection.TopicNameCollection byName) {
+            return DeleteTopicsResult.ofTopicNames(questions.one(options, byName.topicNames(), name -> {
+                engine.deleteTopic(name);
+                return null;
+            }));
+        }
+        Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
+        return DeleteTopicsResult.ofTopicIds(questions.one(options, ids, id -> {
+            engine.deleteTopic(TopicViews.named(TopicViews.names(engine, List.of(id)), id));
+            return null;
+        }));
+    }
+
+    ListTopicsResult listTopics(ListTopicsOptions options) {
+        return new ListTopicsResult(questions.later(options, () -> {
+            var found = new TreeMap<String, TopicListing>();
+            for (var each : engine.topics()) {
+                boolean isWanted = options.shouldListInternal() || !each.isInternal();
+                if (isWanted) found.put(each.name(),
+                        new TopicListing(each.name(), TopicViews.uuid(each.topicId()), each.isInternal()));
+            }
+            return found;
+        }));
+    }
+
+    DescribeTopicsResult describeTopics(TopicCollection topics, DescribeTopicsOptions options) {
+        boolean withOperations = options.includeAuthorizedOperations();
+        if (topics instanceof TopicCollection.TopicNameCollection byName) {
+            Collection<String> names = byName.topicNames();
+            return DescribeTopicsResult.ofTopicNames(questions.each(options, names,
+                    () -> TopicViews.Described.of(engine, names),
+                    (described, name) -> described.topic(name, withOperations)));
+        }
+        Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
+        return DescribeTopicsResult.ofTopicIds(questions.one(options, ids, id -> {
+            String name = TopicViews.named(TopicViews.names(engine, List.of(id)), id);
+            return TopicViews.Described.of(engine, List.of(name)).topic(name, withOperations);
+        }));
+    }
+
+    CreatePartitionsResult createPartitions(
+            Map<String, NewPartitions> newPartitions, CreatePartitionsOptions options) {
+        return new CreatePartitionsResult(questions.one(options, newPartitions, (topic, wanted) -> {
+            engine.createPartitions(topic, wanted.totalCount(), wanted.assignments(), options.validateOnly());
+            return null;
+        }));
+    }
+
+    DeleteRecordsResult deleteRecords(
+            Map<TopicPartition, RecordsToDelete> recordsToDelete, DeleteRecordsOptions options) {
+        var before = new TreeMap<TopicPartition, Long>();
+        recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
+        return new DeleteRecordsResult(questions.one(options, before, (partition, offset) -> {
+            var row = engine.deleteRecords(Map.of(partition, offset)).get(partition);
+            Refused.check(row == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : row.errorCode(), partition.toString(),
+                    null);
+            return new DeletedRecords(row.lowWatermark());
+        }));
+    }
+
+    /// All are asked for together first. Those that this does not find are asked for one by one, so that a partition
+    /// without a leader holds up no other.
+    ListOffsetsResult listOffsets(
+            Map<TopicPartition, OffsetSpec> topicPartitionOffsets, ListOffsetsOptions options) {
+        var wanted = new LinkedHashMap<TopicPartition, Long>();
+        topicPartitionOffsets.forEach((partition, spec) -> wanted.put(partition, spec.timestamp()));
+        byte isolation = options.isolationLevel().id();
+        CompletableFuture<Map<TopicPartition, moldau.client.Admin.Position>> together = wanted.size() < 2
+                ? CompletableFuture.completedFuture(Map.of())
+                : questions.later(options, () -> engine.offsetsAtOnce(wanted, isolation)).toCompletionStage()
+                        .exceptionally(_ -> Map.of()).toCompletableFuture();
+        return new ListOffsetsResult(questions.one(options, wanted, (partition, timestamp) -> {
+            var at = together.join().get(partition);
+            if (at == null) at = engine.offsets(Map.of(partition, timestamp), isolation).get(partition);
+            return new ListOffsetsResult.ListOffsetsResultInfo(at.offset(), at.timestampMs(),
+                    at.leaderEpoch() < 0 ? Optional.empty() : Optional.of(at.leaderEpoch()));
+        }));
+    }
+}

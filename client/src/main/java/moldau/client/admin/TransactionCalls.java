@@ -1,0 +1,57 @@
+package moldau.client.admin;
+
+import java.util.Collection;
+import moldau.client.TopicPartition;
+import moldau.client.TransactionStates;
+
+/// The calls of [Admin] about producers and their transactions.
+final class TransactionCalls {
+    private final moldau.client.Admin engine;
+    private final Questions questions;
+
+    TransactionCalls(moldau.client.Admin engine, Questions questions) {
+        this.engine = engine;
+        this.questions = questions;
+    }
+
+    DescribeProducersResult describeProducers(
+            Collection<TopicPartition> partitions, DescribeProducersOptions options) {
+        int broker = options.brokerId().orElse(TransactionStates.LEADER);
+        return new DescribeProducersResult(questions.one(options, partitions, each ->
+                TransactionViews.producers(engine.transactions().producers(each, broker))));
+    }
+
+    DescribeTransactionsResult describeTransactions(
+            Collection<String> transactionalIds, DescribeTransactionsOptions options) {
+        return new DescribeTransactionsResult(questions.one(options, transactionalIds, each ->
+                TransactionViews.description(engine.transactions().describe(each))));
+    }
+
+    ListTransactionsResult listTransactions(ListTransactionsOptions options) {
+        return new ListTransactionsResult(questions.later(options, () ->
+                TransactionViews.listed(engine.transactions().list(TransactionViews.request(options)))));
+    }
+
+    AbortTransactionResult abortTransaction(AbortTransactionSpec spec, AbortTransactionOptions options) {
+        return new AbortTransactionResult(questions.later(options, () -> {
+            engine.transactions().abort(
+                    spec.topicPartition(), spec.producerId(), spec.producerEpoch(), spec.coordinatorEpoch());
+            return null;
+        }));
+    }
+
+    FenceProducersResult fenceProducers(Collection<String> transactionalIds, FenceProducersOptions options) {
+        return new FenceProducersResult(questions.one(options, transactionalIds, each -> {
+            var next = engine.transactions().terminate(each);
+            return new FenceProducersResult.Next(next.producerId(), next.producerEpoch());
+        }));
+    }
+
+    TerminateTransactionResult forceTerminateTransaction(
+            String transactionalId, TerminateTransactionOptions options) {
+        return new TerminateTransactionResult(questions.later(options, () -> {
+            engine.transactions().terminate(transactionalId);
+            return null;
+        }));
+    }
+}

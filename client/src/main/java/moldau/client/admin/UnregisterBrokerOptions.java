@@ -1,0 +1,5 @@
+package moldau.client.admin;
+
+/// How a broker is struck off.
+public class UnregisterBrokerOptions extends AbstractOptions<UnregisterBrokerOptions> {
+}

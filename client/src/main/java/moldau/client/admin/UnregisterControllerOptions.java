@@ -1,0 +1,5 @@
+package moldau.client.admin;
+
+/// How a controller is struck off.
+public class UnregisterControllerOptions extends AbstractOptions<UnregisterControllerOptions> {
+}

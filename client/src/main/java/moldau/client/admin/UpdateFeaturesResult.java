@@ -1,0 +1,21 @@
+package moldau.client.admin;
+
+import java.util.Map;
+import moldau.client.common.KafkaFuture;
+
+/// What became of the change to each feature.
+public class UpdateFeaturesResult {
+    private final Map<String, KafkaFuture<Void>> futures;
+
+    UpdateFeaturesResult(Map<String, KafkaFuture<Void>> futures) {
+        this.futures = futures;
+    }
+
+    public Map<String, KafkaFuture<Void>> values() {
+        return futures;
+    }
+
+    public KafkaFuture<Void> all() {
+        return Answers.all(futures);
+    }
+}
