@@ -2,6 +2,7 @@ package moldau.broker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -12,6 +13,7 @@ import moldau.broker.api.Dispatch;
 import moldau.broker.api.Handler;
 import moldau.broker.api.Local;
 import moldau.broker.api.Participation;
+import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.Configs;
@@ -19,14 +21,17 @@ import moldau.broker.config.ConsumerGroupConfigs;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
+import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.controller.DirectoryReports;
 import moldau.broker.coordinator.Brokers;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.ProducerIds;
+import moldau.broker.coordinator.ShareCoordinators;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Components;
@@ -37,6 +42,12 @@ import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.Fetchers;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
+import moldau.broker.share.DeadLetters;
+import moldau.broker.share.LogEnds;
+import moldau.broker.share.ShareLoop;
+import moldau.broker.share.SharePartitions;
+import moldau.broker.share.ShareSessions;
+import moldau.broker.share.ShareStates;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.broker.storage.BrokerIncarnation;
 import moldau.broker.storage.DataDirectory;
@@ -70,7 +81,8 @@ final class BrokerLoop {
     record Common(
             World world, NodeSettings node, Needs needs, List<DataDirectory> directories, Shards shards,
                     LogOpener opener,
-            CheckpointWriter checkpoints, CleanerSlots cleaners, List<Local> locals, WriteTxnMarkers markers) {}
+            CheckpointWriter checkpoints, CleanerSlots cleaners, List<Local> locals, WriteTxnMarkers markers,
+            ShareSessions shareSessions) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -110,10 +122,10 @@ final class BrokerLoop {
     private Local coordinators(Common common, Configs configs, LogMoves moves) {
         Settings settings = node.settings();
         Needs needs = common.needs();
-        var brokers = new Brokers(new Brokers.Self(
-                node.nodeId(), node.interBrokerListener(), needs.network()), shard);
+        var brokers = brokers(needs, "txn");
+        var shareConfigs = new ShareGroupConfigs(configs, shard::image);
         var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
-                new ConsumerGroupConfigs(configs, shard::image),
+                new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop());
@@ -124,8 +136,33 @@ final class BrokerLoop {
                 Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()));
         components.add(groups);
         components.add(transactions);
+        return new Local(configs, groups, producerIds, transactions, participation, moves,
+                shares(common, configs, shareConfigs));
+    }
+
+    private ShareLoop shares(Common common, Configs configs, ShareGroupConfigs shareConfigs) {
+        Needs needs = common.needs();
+        var coordinators = new ShareCoordinators(shard, node.settings(),
+                (partition, why) -> LOG.error("Cannot load the share groups' progress in {}", partition, why));
+        Brokers brokers = brokers(needs, "share");
+        var creation = new TopicAutoCreation(needs.controller(), node.settings(), shard.loop());
+        var states = new ShareStates(shard, common.shards(),
+                index -> common.locals().get(index).shares().coordinators(),
+                brokers, () -> creation.create(Set.of(CoordinatorTopics.SHARES)));
+        // A dead letter may wait long for its replicas, and acknowledgements are not to wait behind it.
+        var deadLetters = new DeadLetters(
+                shard, common.shards(), configs, brokers(needs, "dead-letters"), needs.controller());
+        var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters);
+        List.of(coordinators, partitions, states, deadLetters).forEach(components::add);
+        return new ShareLoop(
+                partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), common.shareSessions());
+    }
+
+    private Brokers brokers(Needs needs, String purpose) {
+        var brokers = new Brokers(
+                new Brokers.Self(node.nodeId(), node.interBrokerListener(), needs.network()), shard, purpose);
         components.add(brokers);
-        return new Local(configs, groups, producerIds, transactions, participation, moves);
+        return brokers;
     }
 
     private Fetchers replicate(Common common, Configs configs) {

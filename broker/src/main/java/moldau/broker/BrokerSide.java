@@ -22,6 +22,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
+import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.HostLimits;
@@ -32,6 +33,7 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
+import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.DataDirectory;
@@ -114,7 +116,8 @@ final class BrokerSide {
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
-                new CleanerSlots(), locals, markers);
+                new CleanerSlots(), locals, markers,
+                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS)));
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);

@@ -90,7 +90,7 @@ class EverySettingTest {
         }
         for (Setting<?> each : GroupSettings.TABLE.all()) {
             // `group.consumer.min.session.timeout.ms` bounds `consumer.session.timeout.ms`.
-            String plain = key.replaceFirst("^group\\.", "").replaceFirst("\\.(min|max)\\.", ".");
+            String plain = key.replaceFirst("^group\\.", "").replaceFirst("^(\\w+)\\.(min|max)\\.", "$1.");
             boolean isIts = key.startsWith("group.") && plain.equals(each.key());
             if (isIts && ofGroups.contains(plain)) return true;
         }

@@ -4,6 +4,7 @@ import moldau.wire.acl.AclOperation;
 import moldau.wire.message.AddOffsetsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AlterConfigsRequest;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.Api;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
@@ -12,12 +13,14 @@ import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteRecordsRequest;
+import moldau.wire.message.DeleteShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeDelegationTokenRequest;
 import moldau.wire.message.DescribeGroupsRequest;
 import moldau.wire.message.DescribeProducersRequest;
+import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeTopicPartitionsRequest;
 import moldau.wire.message.DescribeTransactionsRequest;
 import moldau.wire.message.EndTxnRequest;
@@ -38,6 +41,10 @@ import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Request;
+import moldau.wire.message.ShareAcknowledgeRequest;
+import moldau.wire.message.ShareFetchRequest;
+import moldau.wire.message.ShareGroupDescribeRequest;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.WriteTxnMarkersRequest;
@@ -131,11 +138,21 @@ public final class Rights {
             case CONSUMER_GROUP_HEARTBEAT ->
                     named(ConsumerGroupHeartbeatRequest.class, GroupScreens::consumerHeartbeat);
             case CONSUMER_GROUP_DESCRIBE -> named(ConsumerGroupDescribeRequest.class, GroupScreens::describeConsumers);
-            case SHARE_GROUP_HEARTBEAT, SHARE_GROUP_DESCRIBE, SHARE_FETCH, SHARE_ACKNOWLEDGE,
-                    INITIALIZE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE, WRITE_SHARE_GROUP_STATE,
-                    DELETE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY, DESCRIBE_SHARE_GROUP_OFFSETS,
-                    ALTER_SHARE_GROUP_OFFSETS, DELETE_SHARE_GROUP_OFFSETS, STREAMS_GROUP_HEARTBEAT,
-                    STREAMS_GROUP_DESCRIBE, STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> Right.Unsaid.UNSAID;
+            case STREAMS_GROUP_HEARTBEAT, STREAMS_GROUP_DESCRIBE, STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
+                    Right.Unsaid.UNSAID;
+
+            // Share groups.
+            case SHARE_GROUP_HEARTBEAT -> named(ShareGroupHeartbeatRequest.class, ShareScreens::heartbeat);
+            case SHARE_GROUP_DESCRIBE -> named(ShareGroupDescribeRequest.class, ShareScreens::describe);
+            case SHARE_FETCH -> named(ShareFetchRequest.class, ShareScreens::fetch);
+            case SHARE_ACKNOWLEDGE -> named(ShareAcknowledgeRequest.class, ShareScreens::acknowledge);
+            case DESCRIBE_SHARE_GROUP_OFFSETS ->
+                    named(DescribeShareGroupOffsetsRequest.class, ShareScreens::describeOffsets);
+            case ALTER_SHARE_GROUP_OFFSETS -> named(AlterShareGroupOffsetsRequest.class, ShareScreens::alterOffsets);
+            case DELETE_SHARE_GROUP_OFFSETS -> named(DeleteShareGroupOffsetsRequest.class, ShareScreens::deleteOffsets);
+            case INITIALIZE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE, WRITE_SHARE_GROUP_STATE,
+                    DELETE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY -> named(Request.class,
+                            ShareScreens::state);
 
             // Settings.
             case DESCRIBE_CONFIGS -> named(DescribeConfigsRequest.class, ConfigScreens::describe);

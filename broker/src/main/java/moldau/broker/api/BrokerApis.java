@@ -20,6 +20,7 @@ import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.fetch.Fetch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.partition.Shards;
+import moldau.broker.share.ShareLoop;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.ReplicaPlaces;
 import moldau.state.cluster.ClusterImage;
@@ -105,6 +106,26 @@ public final class BrokerApis {
         table.put(Api.LIST_TRANSACTIONS, transactions::list);
     }
 
+    private static ShareGroups shares(Map<Api, Handler> table, Parts parts, GroupRouting routing) {
+        ShareLoop[] loops = parts.each(Local::shares, ShareLoop[]::new);
+        var groups = new ShareGroups(routing, parts.shards(), loops);
+        table.put(Api.SHARE_GROUP_HEARTBEAT, groups::heartbeat);
+        table.put(Api.SHARE_GROUP_DESCRIBE, groups::describe);
+        table.put(Api.INITIALIZE_SHARE_GROUP_STATE, groups::state);
+        table.put(Api.READ_SHARE_GROUP_STATE, groups::state);
+        table.put(Api.WRITE_SHARE_GROUP_STATE, groups::state);
+        table.put(Api.DELETE_SHARE_GROUP_STATE, groups::state);
+        table.put(Api.READ_SHARE_GROUP_STATE_SUMMARY, groups::state);
+        var fetches = new ShareFetches(parts.shards(), loops, parts.settings().get(BrokerSettings.FETCH_MAX_BYTES));
+        table.put(Api.SHARE_FETCH, fetches::fetch);
+        table.put(Api.SHARE_ACKNOWLEDGE, fetches::acknowledge);
+        var offsets = new ShareGroupOffsets(groups, routing, parts.shards(), loops);
+        table.put(Api.DESCRIBE_SHARE_GROUP_OFFSETS, offsets::describe);
+        table.put(Api.ALTER_SHARE_GROUP_OFFSETS, offsets::alter);
+        table.put(Api.DELETE_SHARE_GROUP_OFFSETS, offsets::delete);
+        return groups;
+    }
+
     private static void groups(Map<Api, Handler> table, Parts parts) {
         var routing = new GroupRouting(parts.nodeId(), parts.shards(),
                 parts.each(Local::groups, GroupCoordinators[]::new));
@@ -118,7 +139,7 @@ public final class BrokerApis {
         table.put(Api.TXN_OFFSET_COMMIT, offsets::commitInTransaction);
         table.put(Api.OFFSET_FETCH, offsets::fetch);
         table.put(Api.OFFSET_DELETE, offsets::delete);
-        var admin = new GroupAdmin(routing);
+        var admin = new GroupAdmin(routing, shares(table, parts, routing));
         table.put(Api.DESCRIBE_GROUPS, admin::describe);
         table.put(Api.LIST_GROUPS, admin::list);
         table.put(Api.DELETE_GROUPS, admin::delete);

@@ -11,18 +11,20 @@ import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.FindCoordinatorResponse.Coordinator;
 
-/// Which broker coordinates a group or a transactional id (behaviours 61, 137, 138). A missing internal topic is created on
-/// the way; until it is usable the answer is COORDINATOR_NOT_AVAILABLE.
+/// Which broker coordinates a group, a transactional id or a share partition. A missing internal topic is created
+/// on the way; until it is usable the answer is COORDINATOR_NOT_AVAILABLE.
 public final class FindCoordinator implements Handler {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
     private static final int BATCH = 4;
+    private static final int SHARE_SINCE = 6;
 
     private final Shards shards;
     private final AutoCreation autoCreation;
@@ -53,7 +55,10 @@ public final class FindCoordinator implements Handler {
         return switch (keyType) {
             case GROUP -> of(request, image, key, CoordinatorTopics.OFFSETS);
             case TRANSACTION -> of(request, image, key, CoordinatorTopics.TRANSACTIONS);
-            case SHARE -> none(key, Errors.INVALID_REQUEST, "share groups are not offered yet");
+            case SHARE -> request.version() >= SHARE_SINCE && SharePartitionKey.isCoordinatorKey(key)
+                    ? of(request, image, key, CoordinatorTopics.SHARES)
+                    : none(key, Errors.INVALID_REQUEST,
+                            "a share partition is group:topicId:partition, from version 6 on");
             default -> none(key, Errors.INVALID_REQUEST, "unknown coordinator type " + keyType);
         };
     }
@@ -64,20 +69,13 @@ public final class FindCoordinator implements Handler {
             autoCreation.create(Set.of(internalTopic));
             return none(key, Errors.COORDINATOR_NOT_AVAILABLE, null);
         }
-        PartitionImage partition = topic.partition(partitionOf(key, topic.partitionCount()));
+        PartitionImage partition = topic.partition(CoordinatorTopics.partitionOf(key, topic.partitionCount()));
         BrokerImage leader = partition.hasLeader() ? image.broker(partition.leader()) : null;
         BrokerImage.Listener at = leader == null || leader.fenced()
                 ? null
                 : leader.listener(request.listener().name());
         if (at == null) return none(key, Errors.COORDINATOR_NOT_AVAILABLE, null);
         return new Coordinator(key, leader.id(), at.host(), at.port(), Errors.NONE, "");
-    }
-
-    /// The size of Java's string hash, as every broker of the cluster must have it: Apache Kafka's
-    /// directories hold a group's offsets in that partition. The one hash without a size counts as 0.
-    public static int partitionOf(String key, int partitions) {
-        int hash = key.hashCode();
-        return hash == Integer.MIN_VALUE ? 0 : Math.abs(hash) % partitions;
     }
 
     private static Coordinator none(String key, short error, String message) {

@@ -3,6 +3,7 @@ package moldau.broker.api;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Consumer;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.state.group.GroupErrors;
@@ -17,9 +18,11 @@ import moldau.wire.message.ListGroupsResponse;
 /// What administrators ask of groups: describe, list, delete (behaviours 140, 141, 150).
 final class GroupAdmin {
     private final GroupRouting routing;
+    private final ShareGroups shares;
 
-    GroupAdmin(GroupRouting routing) {
+    GroupAdmin(GroupRouting routing, ShareGroups shares) {
         this.routing = routing;
+        this.shares = shares;
     }
 
     void describe(Request request, Responder responder) {
@@ -51,11 +54,15 @@ final class GroupAdmin {
         for (String group : new LinkedHashSet<>(body.groupsNames())) {
             var slot = gather.slot();
             var one = new DeleteGroupsRequest(List.of(group));
-            routing.<DeleteGroupsResponse>ask(request, group,
-                    (coordinator, _, _) -> coordinator.deleteGroups(one),
-                    answer -> slot.put(answer.results().getFirst()),
-                    why -> slot.put(GroupErrors.deleteGroups(one, GroupErrors.code(why))
-                            .results().getFirst()));
+            Consumer<DeleteGroupsResponse> answer = it -> slot.put(it.results().getFirst());
+            shares.forget(request, group, leave -> {
+                if (leave.error() != Errors.NONE) {
+                    answer.accept(GroupErrors.deleteGroups(one, leave.error()));
+                    return;
+                }
+                routing.ask(request, group, (coordinator, _, _) -> coordinator.deleteGroups(one), answer,
+                        why -> answer.accept(GroupErrors.deleteGroups(one, GroupErrors.code(why))));
+            });
         }
         gather.allAsked();
     }

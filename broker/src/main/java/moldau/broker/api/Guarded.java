@@ -66,7 +66,9 @@ final class Guarded implements Handler {
         if (screened.refusal() != null) {
             refuse(question, screened.refusal(), responder);
         } else if (screened.completed() == null) {
-            if (api == Api.FETCH) request.readingOnly(access.readable(policy));
+            if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
+                request.readingOnly(access.readable(policy));
+            }
             handler.handle(request, responder);
         } else {
             handler.handle(request.with(bytes(screened.question(), request.version())),

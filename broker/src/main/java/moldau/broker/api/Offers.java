@@ -8,7 +8,7 @@ import moldau.state.cluster.Features;
 /// The cluster's levels and what a broker registers do not depend on it: brokers of Apache Kafka
 /// may be in the same cluster, or come back to its directories.
 public final class Offers {
-    private static final Set<String> MISSING = Set.of(Features.SHARE, Features.STREAMS);
+    private static final Set<String> MISSING = Set.of(Features.STREAMS);
 
     private Offers() {}
 

@@ -118,7 +118,7 @@ public final class Participation {
             return;
         }
         Writer writer = asked.writer;
-        int index = FindCoordinator.partitionOf(writer.transactionalId(), topic.partitionCount());
+        int index = CoordinatorTopics.partitionOf(writer.transactionalId(), topic.partitionCount());
         int leader = topic.partition(index).leader();
         var question = new AddPartitionsToTxnRequest.Transaction(
                 writer.transactionalId(), writer.producerId(), writer.epoch(), !writer.add(),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.Refusal;
@@ -32,7 +33,7 @@ final class Routing {
     void to(Loop home, String key, There there, Consumer<Refusal> refused) {
         TopicImage image = shards.on(home).image().topic(topic);
         if (image == null) refused.accept(Refusal.NOT_LEADER);
-        else to(image, FindCoordinator.partitionOf(key, image.partitionCount()), there, refused);
+        else to(image, CoordinatorTopics.partitionOf(key, image.partitionCount()), there, refused);
     }
 
     /// As the other, to one of [#ownPartitions].

@@ -9,6 +9,7 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupCoordinatorSettings;
+import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.controller.ControllerChannel;
@@ -68,6 +69,17 @@ public final class TopicAutoCreation implements AutoCreation {
                             config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
                             config(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE.key(), false)));
+            case CoordinatorTopics.SHARES -> internal(name,
+                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
+                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR),
+                    List.of(config(TopicSettings.CLEANUP_POLICY.key(), "delete"),
+                            config(TopicSettings.COMPRESSION_TYPE.key(), "producer"),
+                            config(TopicSettings.RETENTION_MS.key(), -1),
+                            config(TopicSettings.RETENTION_BYTES.key(), -1),
+                            config(TopicSettings.MIN_INSYNC_REPLICAS.key(),
+                                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)),
+                            config(TopicSettings.SEGMENT_BYTES.key(),
+                                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES))));
             default -> CreateTopicsRequest.Topic.DEFAULT
                     .withName(name)
                     .withNumPartitions(given(BrokerSettings.NUM_PARTITIONS))

@@ -152,7 +152,7 @@ final class Transactions {
             answer.accept(Errors.COORDINATOR_NOT_AVAILABLE);
             return;
         }
-        int partition = FindCoordinator.partitionOf(body.groupId(), offsets.partitionCount());
+        int partition = CoordinatorTopics.partitionOf(body.groupId(), offsets.partitionCount());
         var asked = new AddPartitionsToTxnRequest.Transaction(
                 body.transactionalId(), body.producerId(), body.producerEpoch(), false,
                 List.of(new AddPartitionsToTxnRequest.Topic(CoordinatorTopics.OFFSETS, List.of(partition))));

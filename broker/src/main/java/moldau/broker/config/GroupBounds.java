@@ -55,6 +55,13 @@ final class GroupBounds {
         return "";
     }
 
+    /// What holds for a group: the broker's bounds may have narrowed since it set its own value.
+    static int within(Settings broker, Settings group, Setting<Integer> setting) {
+        Long min = number(broker, bound(setting.key(), "min"));
+        Long max = number(broker, bound(setting.key(), "max"));
+        return (int) Math.max(min == null ? 0 : min, Math.min(group.get(setting), max == null ? Long.MAX_VALUE : max));
+    }
+
     private static String complaint(Settings broker, String key, String shown, Long value) {
         Long min = number(broker, bound(key, "min"));
         Long max = number(broker, bound(key, "max"));

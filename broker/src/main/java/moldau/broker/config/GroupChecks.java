@@ -33,6 +33,9 @@ final class GroupChecks {
                     + " Registered assignors are: " + known + ".";
         }
         Settings group = GroupConfigs.effective(layers, after);
+        if (group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME).startsWith("__")) {
+            return "errors.deadletterqueue.topic.name cannot begin with __: such topics belong to brokers.";
+        }
         String bound = GroupBounds.complaint(layers.effective(), after, group);
         return bound.isEmpty() ? sessions(group) : bound;
     }

@@ -2,6 +2,8 @@ package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
@@ -41,6 +43,8 @@ public final class ClientConnection implements Connection.Events {
     private boolean muted;
     private boolean starved;
     private boolean closed;
+    /// Null for most.
+    private Map<Object, Task> whenClosed;
     private boolean closing;
     private boolean resumePosted;
     private int othersOwed;
@@ -251,6 +255,15 @@ public final class ClientConnection implements Connection.Events {
         owed.clear();
         leaving.clear();
         all.closed(this);
+        if (whenClosed != null) whenClosed.values().forEach(Task::run);
+    }
+
+    /// Runs `task` when this is closed, in place of what was to be done for `what` so far.
+    ///
+    /// @param task null: nothing any more
+    public void whenClosed(Object what, Task task) {
+        if (whenClosed == null) whenClosed = new LinkedHashMap<>();
+        whenClosed.compute(what, (_, _) -> task);
     }
 
     public void close() {

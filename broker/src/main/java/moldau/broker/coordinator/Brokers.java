@@ -12,7 +12,7 @@ import moldau.wire.conversation.Silence;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// The other brokers of the cluster, asked from one loop for what transactions need of them.
+/// The other brokers of the cluster, asked from one loop for what one kind of work needs of them.
 public final class Brokers implements Component {
     private static final int REQUEST_MS = 30_000;
 
@@ -25,11 +25,12 @@ public final class Brokers implements Component {
     /// @param listener brokers use among themselves
     public record Self(int id, String listener, Network network) {}
 
-    public Brokers(Self self, Shard shard) {
+    /// @param purpose a word in the client id
+    public Brokers(Self self, Shard shard, String purpose) {
         this.self = self;
         this.shard = shard;
         this.peers = new Peers(new Link.Way(self.network(), shard.loop(), shard.clock(),
-                "broker-" + self.id() + "-txn-" + shard.loop().index(), REQUEST_MS));
+                "broker-" + self.id() + "-" + purpose + "-" + shard.loop().index(), REQUEST_MS));
     }
 
     public boolean isSelf(int broker) {

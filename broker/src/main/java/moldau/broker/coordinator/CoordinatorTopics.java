@@ -15,4 +15,11 @@ public final class CoordinatorTopics {
     public static boolean has(String name) {
         return ALL.contains(name);
     }
+
+    /// Which partition of one of them a key falls on: the size of Java's string hash, as every broker of the
+    /// cluster must have it, Apache Kafka's too. The one hash without a size counts as 0.
+    public static int partitionOf(String key, int partitions) {
+        int hash = key.hashCode();
+        return hash == Integer.MIN_VALUE ? 0 : Math.abs(hash) % partitions;
+    }
 }

@@ -18,6 +18,7 @@ import moldau.state.group.GroupCoordinator;
 import moldau.state.group.GroupLimits;
 import moldau.state.group.GroupRecord;
 import moldau.state.group.GroupRecords;
+import moldau.state.group.ShareLimits;
 import moldau.wire.WireWriter;
 
 /// The group coordinators of one shard: one for each partition of `__consumer_offsets` that we lead
@@ -38,13 +39,14 @@ public final class GroupCoordinators implements Component {
     public record Client(String clientId, String host, int version) {}
 
     public GroupCoordinators(
-            Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, int commitTimeoutMs,
+            Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
+                    int commitTimeoutMs,
             Random random,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
         this.coordinators = new Coordinators<>(CoordinatorTopics.OFFSETS, FORMAT, () -> {
-            var machine = new GroupCoordinator(limits, consumerLimits, topics, random);
+            var machine = new GroupCoordinator(limits, consumerLimits, shareLimits, topics, random);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;
         }, commitTimeoutMs, cannotLoad);

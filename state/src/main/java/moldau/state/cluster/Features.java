@@ -16,6 +16,9 @@ public final class Features {
     public static final String STREAMS = "streams.version";
     public static final String TRANSACTION = "transaction.version";
 
+    /// The level of [#SHARE] from which there are dead letters (KIP-1191).
+    public static final short SHARE_DEAD_LETTERS = 2;
+
     /// 3.3-IV3, the lowest a 4.x controller works at.
     public static final short METADATA_MIN = 7;
     public static final short METADATA_3_4_IV0 = 8;

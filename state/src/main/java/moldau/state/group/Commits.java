@@ -117,6 +117,7 @@ final class Commits {
                         ? Right.all(Errors.UNSUPPORTED_VERSION)
                         : check(group, request.memberId(), generation, false);
             }
+            case ShareGroup _ -> Right.all(Errors.GROUP_ID_NOT_FOUND);
             case OtherGroup other -> Right.all(check(other, request.memberId(), generation));
             case ClassicGroup group -> {
                 short error = check(
@@ -142,9 +143,8 @@ final class Commits {
                 : new Right(Errors.NONE, member, epoch);
     }
 
-    /// Share groups have no committed offsets. Members of streams groups are not led by us.
+    /// Members of streams groups are not led by us.
     private static short check(OtherGroup group, String memberId, int generation) {
-        if (group.type() == GroupType.SHARE) return Errors.GROUP_ID_NOT_FOUND;
         if (group.isEmpty() && generation < 0) return Errors.NONE;
         return group.hasMember(memberId) ? Errors.STALE_MEMBER_EPOCH : Errors.UNKNOWN_MEMBER_ID;
     }
@@ -222,6 +222,7 @@ final class Commits {
                     : knowsEpochs ? Errors.GROUP_ID_NOT_FOUND
                     : Errors.ILLEGAL_GENERATION);
             case ConsumerGroup group -> check(group, request.memberId(), generation, true);
+            case ShareGroup _ -> Right.all(Errors.GROUP_ID_NOT_FOUND);
             case OtherGroup other -> Right.all(check(other, request.memberId(), generation));
             case ClassicGroup group -> Right.all(check(
                     group, request.memberId(), request.groupInstanceId(), generation, true));

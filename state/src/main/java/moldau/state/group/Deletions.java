@@ -57,7 +57,7 @@ final class Deletions {
         return switch (group) {
             case ClassicGroup classic -> classic.isSubscribed(topic);
             case ConsumerGroup consumer -> consumer.subscribedTopics().contains(topic);
-            case OtherGroup _ -> false;
+            case ShareGroup _, OtherGroup _ -> false;
         };
     }
 
@@ -69,8 +69,8 @@ final class Deletions {
                     ? Errors.NONE
                     : Errors.NON_EMPTY_GROUP;
             case ConsumerGroup _ -> Errors.NONE;
-            case OtherGroup other -> other.type() == GroupType.SHARE ? Errors.GROUP_ID_NOT_FOUND
-                    : other.isEmpty() ? Errors.NONE
+            case ShareGroup _ -> Errors.GROUP_ID_NOT_FOUND;
+            case OtherGroup other -> other.isEmpty() ? Errors.NONE
                     : Errors.NON_EMPTY_GROUP;
         };
     }
@@ -86,7 +86,7 @@ final class Deletions {
         for (String id : new LinkedHashSet<>(request.groupsNames())) {
             Group group = groups.get(id);
             short error = group == null ? Errors.GROUP_ID_NOT_FOUND
-                    : group.isEmpty() ? Errors.NONE
+                    : group.isEmpty() && !hasShareState(group) ? Errors.NONE
                     : Errors.NON_EMPTY_GROUP;
             if (error == Errors.NONE) {
                 for (Partition each : offsets.of(id).keySet()) records.add(tombstone(id, each));
@@ -96,6 +96,11 @@ final class Deletions {
             answered.add(DeleteGroupsResponse.Group.DEFAULT.withGroupId(id).withErrorCode(error));
         }
         return inSteps(records, DeleteGroupsResponse.DEFAULT.withResults(answered));
+    }
+
+    /// What share coordinators keep has to go first ([ShareOffsets#delete]), or nobody would know of it.
+    private boolean hasShareState(Group group) {
+        return group instanceof ShareGroup share && !share.topics().existing(topics).all().isEmpty();
     }
 
     /// A group may have more offsets than go into one batch. If only the first steps succeed, the

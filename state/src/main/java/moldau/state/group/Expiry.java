@@ -47,8 +47,8 @@ final class Expiry {
                 allExpired = false;
             }
         }
-        // Groups of other types end when their own coordinator says so.
-        if (allExpired && group.isEmpty() && !(group instanceof OtherGroup)) {
+        // Share groups stay until they are deleted; groups of other types end when their own coordinator says so.
+        if (allExpired && group.isEmpty() && !(group instanceof ShareGroup || group instanceof OtherGroup)) {
             records.addAll(groups.tombstones(group));
         }
     }
@@ -69,8 +69,8 @@ final class Expiry {
             case ConsumerGroup consumer -> {
                 if (consumer.subscribedTopics().contains(partition.topic())) return false;
             }
-            case OtherGroup other -> {
-                if (!other.isEmpty()) return false;
+            case ShareGroup _, OtherGroup _ -> {
+                if (!group.isEmpty()) return false;
             }
         }
         return committed.expireWallMs() >= 0

@@ -77,7 +77,6 @@ final class Fetches {
             short error = check(group, asked);
             if (error != Errors.NONE) return answer.withErrorCode(error);
         } else if (groups.get(id) instanceof OtherGroup other
-                && other.type() != GroupType.SHARE
                 && asked.memberEpoch() >= 0) {
             // It claims a membership that this coordinator does not lead.
             boolean known = asked.memberId() != null && other.hasMember(asked.memberId());

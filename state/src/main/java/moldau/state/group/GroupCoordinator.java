@@ -37,7 +37,7 @@ import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
 
 /// The coordinator of the groups whose ids fall on one partition of `__consumer_offsets`: classic
-/// groups and consumer groups (KIP-848) with their members, and committed offsets of all groups.
+/// groups, consumer groups (KIP-848) and share groups (KIP-932) with their members, and committed offsets.
 ///
 /// One method for each api, each a decision. Who asks passes the request as it came (`ApiVersions`
 /// of `Caller`), checks authorization before, and runs the decision through `Runtime`:
@@ -68,13 +68,16 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final ConsumerHeartbeats consumerHeartbeats;
     private final ConsumerDescriptions consumerDescriptions;
 
+    private final ShareMembers shareMembers;
+    private final ShareOffsets shareOffsets;
     private boolean active;
     private long wallAheadMs;
     private long expiryDeadlineMs = NEVER;
 
     /// @param random member ids come from it, so it must not be guessable
     public GroupCoordinator(
-            GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, Topics topics, Random random) {
+            GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
+            Topics topics, Random random) {
         this.limits = limits;
         this.consumerLimits = consumerLimits;
         rebalances = new Rebalances(limits);
@@ -92,6 +95,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         deletions = new Deletions(groups, offsets, topics);
         expiry = new Expiry(limits, groups, offsets);
         descriptions = new Descriptions(groups);
+        shareMembers = new ShareMembers(shareLimits, groups, topics, alarms);
+        shareOffsets = new ShareOffsets(shareLimits, groups, topics);
     }
 
     /// The calendar as seen from the clock of timers: needed before `activate`, and again when the
@@ -169,6 +174,16 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         return consumerDescriptions.describe(request);
     }
 
+    /// The decisions on members of share groups.
+    public ShareMembers shareMembers() {
+        return shareMembers;
+    }
+
+    /// The decisions on how far share groups are.
+    public ShareOffsets shareOffsets() {
+        return shareOffsets;
+    }
+
     /// The groups of this partition; a broker's answer has those of all partitions it leads.
     public Decision<GroupRecord, ListGroupsResponse> listGroups(ListGroupsRequest request) {
         return descriptions.list(request);
@@ -180,6 +195,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     /// @param newNames whether there are names now that there were not, or fewer
     public void topicsChanged(Set<String> names, boolean newNames) {
         for (Group each : groups.all()) {
+            if (each instanceof ShareGroup share) share.checked(false);
             if (!(each instanceof ConsumerGroup group)) continue;
             if (newNames) group.freshness().namesChanged();
             if (!Collections.disjoint(names, group.subscribedTopics())) {
@@ -209,6 +225,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 groups.apply(consumer);
                 if (groups.get(consumer.group()) == null) existsByOffsets(consumer.group());
             }
+            case GroupRecord.Share share -> groups.apply(share);
             case GroupRecord.Other other -> groups.apply(other);
             case GroupRecord.Offset committed -> {
                 offsets.apply(committed, offset);
@@ -248,6 +265,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             switch (each) {
                 case ClassicGroup group -> group.members().forEach(member -> member.renew(nowMs));
                 case ConsumerGroup group -> group.activate(nowMs, consumerLimits.of(group.id()));
+                case ShareGroup group -> shareMembers.activate(group, nowMs);
                 case OtherGroup _ -> {
                 }
             }
@@ -279,6 +297,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             case ConsumerGroup group -> {
                 if (fences.tick(group, turn)) downgraded.add(group.id());
             }
+            case ShareGroup group -> shareMembers.tick(group, turn);
             case OtherGroup _ -> {
             }
         }
@@ -302,7 +321,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             switch (each) {
                 case ClassicGroup group -> group.checkInvariants();
                 case ConsumerGroup group -> group.checkInvariants();
-                case OtherGroup _ -> {
+                case ShareGroup _, OtherGroup _ -> {
                 }
             }
             if (active && alarms.ofMs(each) > each.nextDeadlineMs()) {

@@ -14,8 +14,10 @@ import moldau.wire.record.ConsumerGroupTargetAssignmentMemberKey;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMemberValue;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMetadataKey;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMetadataValue;
+import moldau.wire.record.GroupKey;
 import moldau.wire.record.GroupMetadataKey;
 import moldau.wire.record.GroupMetadataValue;
+import moldau.wire.record.GroupValue;
 import moldau.wire.record.OffsetCommitKey;
 import moldau.wire.record.OffsetCommitValue;
 
@@ -102,6 +104,13 @@ public sealed interface GroupRecord {
             public String group() {
                 return key.groupId();
             }
+        }
+    }
+
+    /// A record of a share group (KIP-932).
+    record Share(GroupKey key, GroupValue value) implements GroupRecord {
+        String group() {
+            return ShareGroupRecords.group(key);
         }
     }
 

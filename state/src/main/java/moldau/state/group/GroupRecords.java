@@ -21,8 +21,10 @@ import moldau.wire.record.ConsumerGroupTargetAssignmentMemberKey;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMemberValue;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMetadataKey;
 import moldau.wire.record.ConsumerGroupTargetAssignmentMetadataValue;
+import moldau.wire.record.GroupKey;
 import moldau.wire.record.GroupMetadataKey;
 import moldau.wire.record.GroupMetadataValue;
+import moldau.wire.record.GroupValue;
 import moldau.wire.record.OffsetCommitKey;
 import moldau.wire.record.OffsetCommitValue;
 
@@ -70,11 +72,17 @@ public final class GroupRecords {
             case CLASSIC -> new GroupRecord.Classic(GroupMetadataKey.read(in, 0), classic(value));
             case EPOCH, PARTITIONS, WISH, TARGET_EPOCH, TARGET, CURRENT, PATTERN ->
                     consumer(keyType, in, value);
+            case 10, 11, 12, 13, 14, 15 -> share(key, value);
             default -> {
                 GroupType type = type(keyType);
                 yield type == null ? null : other(keyType, type, key, value);
             }
         };
+    }
+
+    private static GroupRecord share(ByteBuffer key, ByteBuffer value) {
+        GroupKey typed = GroupKey.readFramed(new WireReader(key));
+        return new GroupRecord.Share(typed, value == null ? null : GroupValue.readFramed(typed, new WireReader(value)));
     }
 
     private static GroupRecord consumer(short keyType, WireReader in, ByteBuffer value) {
@@ -198,6 +206,7 @@ public final class GroupRecords {
                 out.int16(keyType(consumer));
                 key(consumer).write(out, 0);
             }
+            case GroupRecord.Share share -> share.key().writeFramed(out);
             case GroupRecord.Other other -> out.raw(other.key().bytes());
         }
     }
@@ -245,6 +254,7 @@ public final class GroupRecords {
             case GroupRecord.Offset(_, OffsetCommitValue value) -> value == null;
             case GroupRecord.Classic(_, GroupMetadataValue value) -> value == null;
             case GroupRecord.Consumer consumer -> value(consumer) == null;
+            case GroupRecord.Share share -> share.value() == null;
             case GroupRecord.Other other -> other.value() == null;
         };
     }
@@ -266,6 +276,7 @@ public final class GroupRecords {
                 out.int16(CONSUMER_VERSION);
                 value(consumer).write(out, CONSUMER_VERSION);
             }
+            case GroupRecord.Share share -> share.value().writeFramed(out, 0);
             case GroupRecord.Other other -> out.raw(other.value().bytes());
         }
     }
@@ -273,14 +284,13 @@ public final class GroupRecords {
     /// The group type a record type belongs to; null if there is none.
     private static GroupType type(short keyType) {
         return switch (keyType) {
-            case 10, 11, 12, 13, 14, 15 -> GroupType.SHARE;
             case 17, 19, 20, 21, 22, 23 -> GroupType.STREAMS;
             default -> null;
         };
     }
 
-    /// Records whose presence makes a member: of a share, a streams group.
+    /// Records whose presence makes a member: of a streams group.
     static boolean isMemberRecord(short keyType) {
-        return keyType == 10 || keyType == 19;
+        return keyType == 19;
     }
 }

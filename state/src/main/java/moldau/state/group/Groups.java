@@ -72,6 +72,18 @@ final class Groups {
         return GroupRecords.isTombstone(record);
     }
 
+    void apply(GroupRecord.Share record) {
+        if (byId.get(record.group()) instanceof ShareGroup group) {
+            group.apply(record);
+            if (group.isGone()) remove(group.id());
+        } else if (record.value() != null) {
+            var group = new ShareGroup(record.group());
+            group.apply(record);
+            remove(group.id());
+            byId.put(group.id(), group);
+        }
+    }
+
     void apply(GroupRecord.Other record) {
         if (byId.get(record.group()) instanceof OtherGroup group && group.type() == record.type()) {
             group.apply(record);
@@ -102,6 +114,7 @@ final class Groups {
         switch (group) {
             case ClassicGroup classic -> tombstones.add(Records.classic(classic.id(), null));
             case ConsumerGroup consumer -> tombstones.addAll(consumer.tombstones());
+            case ShareGroup share -> tombstones.addAll(share.tombstones());
             case OtherGroup other -> {
                 for (GroupRecord.Other each : other.records()) tombstones.add(each.tombstone());
             }

@@ -81,8 +81,8 @@ final class Joins {
             case ConsumerGroup group when !group.isEmpty() ->
                     classicMembers.join(group, caller, request);
             case ConsumerGroup _ -> create(join);
-            case OtherGroup other when !other.isEmpty() || other.type() == GroupType.SHARE ->
-                    join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
+            case ShareGroup _ -> join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
+            case OtherGroup other when !other.isEmpty() -> join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
             case OtherGroup _ -> create(join);
             case null -> create(join);
         };

@@ -162,7 +162,8 @@ final class ReplayTest {
 
     @Test
     void aShareGroupKeepsItsIdToItself() {
-        replay("000b000167", "0000", "000a0001670002" + "6d31", "0000");
+        replay("000b000167", "0000" + "00000002" + "0000000000000000" + "00",
+                "000a0001670002" + "6d31", "0000" + "00" + "01" + "01" + "01" + "00");
 
         assertEquals(Errors.INCONSISTENT_GROUP_PROTOCOL, join());
         assertEquals(Errors.UNKNOWN_MEMBER_ID, stage.beat("m1", 1));

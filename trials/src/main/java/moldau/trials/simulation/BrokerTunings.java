@@ -74,7 +74,7 @@ final class BrokerTunings {
                 to("group.consumer.assignor.offload.enable", true, false),
                 to("group.streams.assignor.offload.enable", true, false),
                 to("group.share.assignor.offload.enable", true, false),
-                never("errors.deadletterqueue.*", "there are no share groups"),
+                never("errors.deadletterqueue.*", "simulated applications are in no share group"),
                 never("log.remote.*", TIERED),
                 never("log.local.retention.*", TIERED),
                 never("remote.*", TIERED),

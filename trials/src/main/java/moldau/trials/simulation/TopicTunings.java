@@ -50,7 +50,7 @@ final class TopicTunings {
                 to("follower.replication.throttled.replicas", "", "*"),
                 never("unclean.leader.election.enable", "whoever sets it gives up what was acknowledged"),
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),
-                never("errors.deadletterqueue.*", "there are no share groups"),
+                never("errors.deadletterqueue.*", "simulated applications are in no share group"),
                 never("remote.copy.lag.*", TIERED),
                 never("remote.storage.enable", TIERED),
                 never("remote.log.copy.disable", TIERED),

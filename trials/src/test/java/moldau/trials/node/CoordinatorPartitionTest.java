@@ -1,9 +1,9 @@
 package moldau.trials.node;
 
+import moldau.broker.coordinator.CoordinatorTopics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.SplittableRandom;
-import moldau.broker.api.FindCoordinator;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class CoordinatorPartitionTest {
             String group = Long.toString(random.nextLong(), 36);
             int partitions = 1 + random.nextInt(100);
 
-            int ours = FindCoordinator.partitionOf(group, partitions);
+            int ours = CoordinatorTopics.partitionOf(group, partitions);
 
             assertEquals(Utils.abs(group.hashCode()) % partitions, ours, group);
         }

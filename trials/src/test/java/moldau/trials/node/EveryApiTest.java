@@ -27,6 +27,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -142,6 +143,7 @@ class EveryApiTest {
     static ApiMessage tame(ApiMessage request) {
         switch (request) {
             case FetchRequestData it -> it.setMaxWaitMs(Math.min(it.maxWaitMs(), PATIENCE_MS));
+            case ShareFetchRequestData it -> it.setMaxWaitMs(Math.min(it.maxWaitMs(), PATIENCE_MS));
             case JoinGroupRequestData it ->
                     it.setRebalanceTimeoutMs(Math.min(it.rebalanceTimeoutMs(), PATIENCE_MS));
             case ProduceRequestData it -> {

@@ -1,0 +1,220 @@
+package moldau.broker.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.broker.connection.ClientConnection;
+import moldau.broker.connection.Request;
+import moldau.broker.connection.Responder;
+import moldau.broker.partition.Shards;
+import moldau.broker.share.ShareLoop;
+import moldau.broker.share.SharePartitions;
+import moldau.broker.share.ShareReading;
+import moldau.broker.share.ShareSessions;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Features;
+import moldau.state.cluster.TopicImage;
+import moldau.state.group.ShareMembers;
+import moldau.state.share.Acquisition;
+import moldau.state.share.SharePartition.Objection;
+import moldau.state.share.SharePartitionKey;
+import moldau.wire.Errors;
+import moldau.wire.message.ShareAcknowledgeRequest;
+import moldau.wire.message.ShareAcknowledgeResponse;
+import moldau.wire.message.ShareFetchRequest;
+import moldau.wire.message.ShareFetchResponse;
+
+/// ShareFetch and ShareAcknowledge (KIP-932): what members of share groups ask of the leaders of partitions.
+/// Acknowledgements are taken before anything is fetched, and answered when they are written.
+final class ShareFetches {
+    private static final byte RECORD_LIMIT = 1;
+    private static final Objection TAKEN = new Objection(Errors.NONE, null);
+    private static final Objection FORBIDDEN = new Objection(Errors.TOPIC_AUTHORIZATION_FAILED, null);
+
+    private final Shards shards;
+    private final ShareLoop[] loops;
+    private final ShareSessions sessions;
+    private final int bytesMax;
+
+    /// @param bytesMax `fetch.max.bytes`
+    ShareFetches(Shards shards, ShareLoop[] loops, int bytesMax) {
+        this.shards = shards;
+        this.loops = loops;
+        this.sessions = loops[0].sessions();
+        this.bytesMax = bytesMax;
+    }
+
+    void fetch(Request request, Responder responder) {
+        ShareFetchRequest body = Bodies.read(request, ShareFetchRequest::read);
+        var named = new ArrayList<SharePartitionKey>();
+        var acks = new ArrayList<ShareAcknowledgements>();
+        for (ShareFetchRequest.Topic topic : body.topics()) {
+            for (ShareFetchRequest.Partition row : topic.partitions()) {
+                named.add(new SharePartitionKey(body.groupId(), topic.topicId(), row.partitionIndex()));
+                if (row.acknowledgementBatches().isEmpty()) continue;
+                acks.add(ShareAcknowledgements.of(named.getLast(), row.acknowledgementBatches().stream()
+                        .map(it -> new ShareAcknowledgements.Range(it.firstOffset(), it.lastOffset(),
+                                it.acknowledgeTypes()))
+                        .toList(), request.version(), body.isRenewAck()));
+            }
+        }
+        Objection wrong = check(request, body.groupId(), body.memberId());
+        if (wrong == null) wrong = check(body, acks);
+        if (wrong != null) {
+            responder.send(
+                    ShareFetchResponse.DEFAULT.withErrorCode(wrong.error()).withErrorMessage(wrong.why())::write);
+            return;
+        }
+        var member = new ShareSessions.Member(body.groupId(), body.memberId());
+        var forgotten = new ArrayList<SharePartitionKey>();
+        for (ShareFetchRequest.ForgottenTopic topic : body.forgottenTopicsData()) {
+            for (int each : topic.partitions()) forgotten.add(new SharePartitionKey(body.groupId(), topic.topicId(),
+                    each));
+        }
+        ClientConnection connection = request.client();
+        ShareSessions.Step step = sessions.fetch(member, body.shareSessionEpoch(), connection, named, forgotten);
+        boolean opens = body.shareSessionEpoch() == ShareSessions.OPENS;
+        long deadlineNanos = request.arrivedNanos() + Math.max(0, body.maxWaitMs()) * 1_000_000L;
+        if (step.error() == Errors.SHARE_SESSION_LIMIT_REACHED) {
+            // At once, the client would ask again at once.
+            Loop.Timer timer = request.loop().at(deadlineNanos, () -> responder.send(ShareFetchResponse.DEFAULT
+                    .withErrorCode(step.error())
+                    .withErrorMessage("All sessions are taken: see group.share.max.share.sessions.")::write));
+            responder.whenGone(timer::cancel);
+            return;
+        }
+        if (opens) connection.whenClosed(member, () -> release(member, sessions.disconnected(member, connection)));
+        if (step.error() != Errors.NONE) {
+            responder.send(ShareFetchResponse.DEFAULT.withErrorCode(step.error())::write);
+            return;
+        }
+        var answer = new ShareFetchAnswer(image(request), request.listener().name());
+        var both = new Gather<Boolean>(request.loop(),
+                _ -> responder.send(answer.fetched(lockMs(request, member))::write));
+        var acknowledged = both.slot();
+        acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
+        if (body.maxRecords() > 0 && body.maxBytes() > 0) {
+            var wish = new ShareReading.Wish(
+                    new Acquisition.Demand(member.id(), body.maxRecords(), body.shareAcquireMode() == RECORD_LIMIT,
+                            body.batchSize()),
+                    Math.min(body.minBytes(), bytesMax), Math.min(body.maxBytes(), bytesMax), deadlineNanos);
+            var read = both.slot();
+            read(request, responder, wish, step, opens, answer, () -> read.put(true));
+        }
+        both.allAsked();
+    }
+
+    private void read(
+            Request request, Responder responder, ShareReading.Wish wish, ShareSessions.Step step, boolean tellsAll,
+            ShareFetchAnswer answer, Task done) {
+        var rows = new ArrayList<ShareReading.Row>();
+        for (SharePartitionKey key : step.fetched()) {
+            if (mayRead(request, key)) rows.add(new ShareReading.Row(key, step.added().contains(key)));
+            else answer.refused(key, FORBIDDEN);
+        }
+        var reading = new ShareReading(wish, rows, request.loop(), shards, index -> loops[index], () -> {
+            answer.asOf(image(request));
+            for (ShareReading.Row row : rows) {
+                if (row.objection() != null) answer.refused(row.key(), row.objection());
+                else if (!row.acquired().isEmpty() || tellsAll && row.wasRead()) answer.delivered(row);
+            }
+            done.run();
+        });
+        responder.whenGone(reading::abandon);
+        reading.start();
+    }
+
+    void acknowledge(Request request, Responder responder) {
+        ShareAcknowledgeRequest body = Bodies.read(request, ShareAcknowledgeRequest::read);
+        var member = new ShareSessions.Member(body.groupId(), body.memberId());
+        Objection wrong = check(request, body.groupId(), body.memberId());
+        ShareSessions.Step step = wrong == null ? sessions.acknowledge(member, body.shareSessionEpoch()) : null;
+        if (wrong == null && step.error() != Errors.NONE) wrong = new Objection(step.error(), null);
+        if (wrong != null) {
+            responder.send(
+                    ShareAcknowledgeResponse.DEFAULT.withErrorCode(wrong.error()).withErrorMessage(wrong.why())::write);
+            return;
+        }
+        var acks = new ArrayList<ShareAcknowledgements>();
+        for (ShareAcknowledgeRequest.Topic topic : body.topics()) {
+            for (ShareAcknowledgeRequest.Partition row : topic.partitions()) {
+                var key = new SharePartitionKey(body.groupId(), topic.topicId(), row.partitionIndex());
+                acks.add(ShareAcknowledgements.of(key, row.acknowledgementBatches().stream()
+                        .map(it -> new ShareAcknowledgements.Range(it.firstOffset(), it.lastOffset(),
+                                it.acknowledgeTypes()))
+                        .toList(), request.version(), body.isRenewAck()));
+            }
+        }
+        var answer = new ShareFetchAnswer(image(request), request.listener().name());
+        acknowledge(request, member, acks, step, answer,
+                () -> responder.send(answer.acknowledged(lockMs(request, member))::write));
+    }
+
+    private void acknowledge(
+            Request request, ShareSessions.Member member, List<ShareAcknowledgements> acks, ShareSessions.Step step,
+            ShareFetchAnswer answer, Task done) {
+        var gather = new Gather<Objection>(request.loop(), outcomes -> {
+            answer.asOf(image(request));
+            for (int i = 0; i < acks.size(); i++) answer.acknowledged(acks.get(i).key(), outcomes.get(i));
+            release(member, step.released());
+            done.run();
+        });
+        if (!step.released().isEmpty()) request.client().whenClosed(member, null);
+        for (ShareAcknowledgements each : acks) {
+            var slot = gather.slot();
+            if (!mayRead(request, each.key())) slot.put(FORBIDDEN);
+            else if (each.objection() != null) slot.put(each.objection());
+            else at(each.key(), partitions -> partitions.acknowledge(
+                    each.key(), member.id(), each.said(),
+                            objection -> slot.put(objection == null ? TAKEN : objection)));
+        }
+        gather.allAsked();
+    }
+
+    private void release(ShareSessions.Member member, Set<SharePartitionKey> keys) {
+        for (SharePartitionKey key : keys) at(key, partitions -> partitions.release(key, member.id()));
+    }
+
+    private void at(SharePartitionKey key, Consumer<SharePartitions> task) {
+        Loop loop = shards.of(key.topicId(), key.partition()).loop();
+        Routing.home(loop, () -> task.accept(loops[loop.index()].partitions()));
+    }
+
+    private Objection check(Request request, String group, String member) {
+        if (image(request).feature(Features.SHARE) == 0) return new Objection(Errors.UNSUPPORTED_VERSION,
+                ShareGroups.OFF);
+        return group == null || group.isEmpty() || !ShareMembers.isMemberId(member)
+                ? new Objection(Errors.INVALID_REQUEST, "It takes a group, and a member id of 1 to 36 characters.")
+                : null;
+    }
+
+    private static Objection check(ShareFetchRequest body, List<ShareAcknowledgements> acks) {
+        boolean fetches = body.maxBytes() != 0 || body.minBytes() != 0 || body.maxRecords() != 0
+                || body.maxWaitMs() != 0;
+        if (body.isRenewAck() && fetches) {
+            return new Objection(Errors.INVALID_REQUEST,
+                    "A request that renews locks fetches nothing: its limits are 0.");
+        }
+        return body.shareSessionEpoch() == ShareSessions.OPENS && !acks.isEmpty()
+                ? new Objection(Errors.INVALID_REQUEST, "A request that opens a session acknowledges nothing.")
+                : null;
+    }
+
+    /// An id that nobody knows is no secret.
+    private boolean mayRead(Request request, SharePartitionKey key) {
+        if (request.readable() == null) return true;
+        TopicImage topic = image(request).topic(key.topicId());
+        return topic == null || request.readable().mayRead(image(request), topic.name());
+    }
+
+    private int lockMs(Request request, ShareSessions.Member member) {
+        return loops[request.loop().index()].partitions().lockMs(member.group());
+    }
+
+    private ClusterImage image(Request request) {
+        return shards.on(request.loop()).image();
+    }
+}

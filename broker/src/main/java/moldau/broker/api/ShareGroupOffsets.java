@@ -1,0 +1,194 @@
+package moldau.broker.api;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import moldau.broker.connection.Request;
+import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.partition.Shards;
+import moldau.broker.share.ShareLoop;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.TopicImage;
+import moldau.state.group.GroupErrors;
+import moldau.state.group.ShareErrands;
+import moldau.state.group.ShareOffsets.Leave;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
+import moldau.wire.message.AlterShareGroupOffsetsResponse;
+import moldau.wire.message.DeleteShareGroupOffsetsRequest;
+import moldau.wire.message.DeleteShareGroupOffsetsResponse;
+import moldau.wire.message.DescribeShareGroupOffsetsRequest;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
+
+/// What administrators ask about how far share groups are: describe, alter, delete (KIP-932, KIP-1226).
+final class ShareGroupOffsets {
+    private final ShareGroups groups;
+    private final GroupRouting routing;
+    private final Shards shards;
+    private final ShareLoop[] loops;
+
+    ShareGroupOffsets(ShareGroups groups, GroupRouting routing, Shards shards, ShareLoop[] loops) {
+        this.groups = groups;
+        this.routing = routing;
+        this.shards = shards;
+        this.loops = loops;
+    }
+
+    void describe(Request request, Responder responder) {
+        DescribeShareGroupOffsetsRequest body = Bodies.read(request, DescribeShareGroupOffsetsRequest::read);
+        var gather = new Gather<DescribeShareGroupOffsetsResponse.Group>(request.loop(),
+                all -> responder.send(new DescribeShareGroupOffsetsResponse(0, List.copyOf(all))::write));
+        for (DescribeShareGroupOffsetsRequest.Group asked : body.groups()) {
+            var slot = gather.slot();
+            Consumer<Leave> refuse = it -> slot.put(
+                    new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.of(), it.error(), it.why()));
+            if (!groups.areServed(request)) {
+                refuse.accept(new Leave(Errors.UNSUPPORTED_VERSION, ShareGroups.OFF));
+                continue;
+            }
+            routing.<ShareErrands<Leave>>ask(request, asked.groupId(),
+                    (coordinator, _, _) -> coordinator.shareOffsets().describe(asked.groupId()),
+                    it -> {
+                        if (it.answer().error() != Errors.NONE) refuse.accept(it.answer());
+                        else describe(request, asked, it.questions(), slot::put);
+                    },
+                    why -> refuse.accept(new Leave(GroupErrors.code(why), null)));
+        }
+        gather.allAsked();
+    }
+
+    /// @param known of all partitions that the group has begun with
+    private void describe(
+            Request request, DescribeShareGroupOffsetsRequest.Group asked, List<StateQuestion> known,
+            Consumer<DescribeShareGroupOffsetsResponse.Group> answer) {
+        ClusterImage image = image(request);
+        var begun = new HashSet<SharePartitionKey>();
+        var wanted = new LinkedHashMap<String, List<Integer>>();
+        for (StateQuestion each : known) {
+            begun.add(each.key());
+            TopicImage topic = image.topic(each.key().topicId());
+            if (asked.topics() != null || topic == null) continue;
+            wanted.computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(each.key().partition());
+        }
+        if (asked.topics() != null) {
+            for (var each : asked.topics()) wanted.computeIfAbsent(each.topicName(),
+                    _ -> new ArrayList<>()).addAll(each.partitions());
+        }
+        var topics = new Gather<DescribeShareGroupOffsetsResponse.Topic>(request.loop(), all -> answer.accept(
+                new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.copyOf(all), Errors.NONE, null)));
+        wanted.forEach((name, indexes) -> {
+            Uuid id = id(image, name);
+            var slot = topics.slot();
+            var rows = new Gather<DescribeShareGroupOffsetsResponse.Partition>(request.loop(),
+                    all -> slot.put(new DescribeShareGroupOffsetsResponse.Topic(name, id, List.copyOf(all))));
+            for (int index : indexes) {
+                var key = new SharePartitionKey(asked.groupId(), id, index);
+                if (begun.contains(key)) summarize(loops[request.loop().index()], key, rows.slot()::put);
+                else rows.slot().put(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
+            }
+            rows.allAsked();
+        });
+        topics.allAsked();
+    }
+
+    private static void summarize(
+            ShareLoop loop, SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
+        loop.states().ask(new StateQuestion.Summarize(key), summary -> {
+            if (summary.progress().start() < 0) answer.accept(row(key, summary, ShareProgress.UNKNOWN));
+            else loop.ends().ask(key.topicId(), key.partition(), end -> answer.accept(row(key, summary, end)));
+        });
+    }
+
+    private static DescribeShareGroupOffsetsResponse.Partition row(SharePartitionKey key, StateAnswer it, long end) {
+        return new DescribeShareGroupOffsetsResponse.Partition(
+                key.partition(), it.progress().start(), it.leaderEpoch(), it.progress().lag(end), it.error(), it.why());
+    }
+
+    void alter(Request request, Responder responder) {
+        AlterShareGroupOffsetsRequest body = Bodies.read(request, AlterShareGroupOffsetsRequest::read);
+        ClusterImage image = image(request);
+        var starts = new TreeMap<SharePartitionKey, Long>();
+        for (AlterShareGroupOffsetsRequest.Topic topic : body.topics()) {
+            for (AlterShareGroupOffsetsRequest.Partition row : topic.partitions()) {
+                if (check(image, topic.topicName(), row).isRefusal()) continue;
+                starts.put(new SharePartitionKey(body.groupId(), id(image, topic.topicName()), row.partitionIndex()),
+                        row.startOffset());
+            }
+        }
+        change(request, body.groupId(),
+                (coordinator, caller, _) -> coordinator.shareOffsets().alter(caller, body.groupId(), starts),
+                it -> responder.send(new AlterShareGroupOffsetsResponse(0, it.leave().error(), it.leave().why(),
+                        it.leave().error() != Errors.NONE ? List.of()
+                                : body.topics().stream().map(topic -> altered(image, topic, it)).toList())::write));
+    }
+
+    private static StateAnswer check(ClusterImage image, String name, AlterShareGroupOffsetsRequest.Partition row) {
+        TopicImage topic = image.topic(name);
+        if (topic == null || topic.partition(row.partitionIndex()) == null) {
+            return StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                    Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+        return row.startOffset() < ShareProgress.UNKNOWN
+                ? StateAnswer.refusal(Errors.INVALID_REQUEST, "There is no offset " + row.startOffset() + ".")
+                : StateAnswer.DONE;
+    }
+
+    private static AlterShareGroupOffsetsResponse.Topic altered(
+            ClusterImage image, AlterShareGroupOffsetsRequest.Topic topic, ShareGroups.Outcome outcome) {
+        Uuid id = id(image, topic.topicName());
+        StateAnswer ofTopic = outcome.about(key -> key.topicId().equals(id));
+        return new AlterShareGroupOffsetsResponse.Topic(topic.topicName(), id, topic.partitions().stream().map(row -> {
+            StateAnswer own = check(image, topic.topicName(), row);
+            StateAnswer it = own.isRefusal() ? own : ofTopic;
+            return new AlterShareGroupOffsetsResponse.Partition(row.partitionIndex(), it.error(), it.why());
+        }).toList());
+    }
+
+    void delete(Request request, Responder responder) {
+        DeleteShareGroupOffsetsRequest body = Bodies.read(request, DeleteShareGroupOffsetsRequest::read);
+        ClusterImage image = image(request);
+        var ids = new HashSet<Uuid>();
+        for (DeleteShareGroupOffsetsRequest.Topic each : body.topics()) ids.add(id(image, each.topicName()));
+        change(request, body.groupId(),
+                (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, body.groupId(), ids::contains),
+                it -> responder.send(new DeleteShareGroupOffsetsResponse(0, it.leave().error(), it.leave().why(),
+                        it.leave().error() != Errors.NONE ? List.of()
+                                : body.topics().stream().map(topic -> deleted(image, topic.topicName(),
+                                        it)).toList())::write));
+    }
+
+    private static DeleteShareGroupOffsetsResponse.Topic deleted(ClusterImage image, String name,
+            ShareGroups.Outcome outcome) {
+        Uuid id = id(image, name);
+        StateAnswer it = outcome.questions().stream().anyMatch(question -> question.key().topicId().equals(id))
+                ? outcome.about(key -> key.topicId().equals(id))
+                : StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                        id.isZero() ? "There is no such topic." : "The group has no offsets of this topic.");
+        return new DeleteShareGroupOffsetsResponse.Topic(name, id, it.error(), it.why());
+    }
+
+    private void change(
+            Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
+            Consumer<ShareGroups.Outcome> done) {
+        if (groups.areServed(request)) groups.change(request, group, question, done);
+        else done.accept(ShareGroups.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroups.OFF));
+    }
+
+    private static Uuid id(ClusterImage image, String name) {
+        TopicImage topic = image.topic(name);
+        return topic == null ? Uuid.ZERO : topic.id();
+    }
+
+    private ClusterImage image(Request request) {
+        return shards.on(request.loop()).image();
+    }
+}

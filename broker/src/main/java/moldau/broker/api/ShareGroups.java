@@ -1,0 +1,139 @@
+package moldau.broker.api;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import moldau.broker.connection.Request;
+import moldau.broker.connection.Responder;
+import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.partition.Shards;
+import moldau.broker.share.ShareLoop;
+import moldau.broker.share.ShareStateMessages;
+import moldau.state.cluster.Features;
+import moldau.state.group.GroupErrors;
+import moldau.state.group.ShareErrands;
+import moldau.state.group.ShareOffsets.Leave;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import moldau.wire.message.ShareGroupDescribeRequest;
+import moldau.wire.message.ShareGroupDescribeResponse;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.ShareGroupHeartbeatResponse;
+
+/// Share groups (KIP-932) at their group coordinator: heartbeats and descriptions, and the errands that it sends to
+/// share coordinators. They are served where `share.version` is 1 or more.
+final class ShareGroups {
+    static final String OFF =
+            "Share groups are off: kafka-features.sh upgrade --feature share.version=1 turns them on.";
+
+    private final GroupRouting routing;
+    private final Shards shards;
+    private final ShareLoop[] loops;
+
+    /// What came of errands.
+    ///
+    /// @param answers one for each of `questions`; there are none unless `leave` is granted
+    record Outcome(Leave leave, List<StateQuestion> questions, List<StateAnswer> answers) {
+        static Outcome refused(short error, String why) {
+            return new Outcome(new Leave(error, why), List.of(), List.of());
+        }
+
+        /// The first refusal by a share coordinator about these partitions; [StateAnswer#DONE] if there is none.
+        StateAnswer about(Predicate<SharePartitionKey> which) {
+            for (int i = 0; i < questions.size(); i++) {
+                if (answers.get(i).isRefusal() && which.test(questions.get(i).key())) return answers.get(i);
+            }
+            return StateAnswer.DONE;
+        }
+    }
+
+    ShareGroups(GroupRouting routing, Shards shards, ShareLoop[] loops) {
+        this.routing = routing;
+        this.shards = shards;
+        this.loops = loops;
+    }
+
+    boolean areServed(Request request) {
+        return shards.on(request.loop()).image().feature(Features.SHARE) > 0;
+    }
+
+    void heartbeat(Request request, Responder responder) {
+        ShareGroupHeartbeatRequest body = Bodies.read(request, ShareGroupHeartbeatRequest::read);
+        if (!areServed(request)) {
+            responder.send(ShareGroupHeartbeatResponse.DEFAULT
+                    .withErrorCode(Errors.UNSUPPORTED_VERSION).withErrorMessage(OFF)::write);
+            return;
+        }
+        routing.<ShareErrands<ShareGroupHeartbeatResponse>>ask(request, body.groupId(),
+                (coordinator, caller, _) -> coordinator.shareMembers().heartbeat(caller, body),
+                it -> {
+                    // What fails is asked again after a later heartbeat.
+                    if (!it.questions().isEmpty()) run(request, body.groupId(), it.questions(), _ -> {});
+                    responder.send(it.answer()::write);
+                },
+                why -> responder.send(ShareGroupHeartbeatResponse.DEFAULT.withErrorCode(GroupErrors.code(why))::write));
+    }
+
+    void describe(Request request, Responder responder) {
+        ShareGroupDescribeRequest body = Bodies.read(request, ShareGroupDescribeRequest::read);
+        var gather = new Gather<ShareGroupDescribeResponse.Group>(request.loop(),
+                groups -> responder.send(new ShareGroupDescribeResponse(0, List.copyOf(groups))::write));
+        for (String id : body.groupIds()) {
+            var slot = gather.slot();
+            var nothing = ShareGroupDescribeResponse.Group.DEFAULT.withGroupId(id);
+            if (!areServed(request)) {
+                slot.put(nothing.withErrorCode(Errors.UNSUPPORTED_VERSION).withErrorMessage(OFF));
+                continue;
+            }
+            routing.<ShareGroupDescribeResponse.Group>ask(request, id,
+                    (coordinator, _, _) -> coordinator.shareMembers().describe(id),
+                    group -> slot.put(body.includeAuthorizedOperations() && group.errorCode() == Errors.NONE
+                            ? group.withAuthorizedOperations(AuthorizedOperations.GROUP) : group),
+                    why -> slot.put(nothing.withErrorCode(GroupErrors.code(why))));
+        }
+        gather.allAsked();
+    }
+
+    /// Has share coordinators forget all of a group that is about to be deleted, if it is a share group.
+    ///
+    /// @param done gets what keeps it from being deleted
+    void forget(Request request, String group, Consumer<Leave> done) {
+        change(request, group, (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, group, _ -> true),
+                it -> {
+            StateAnswer refusal = it.about(_ -> true);
+            done.accept(it.leave().error() == Errors.GROUP_ID_NOT_FOUND ? Leave.GRANTED
+                    : refusal.isRefusal() ? new Leave(refusal.error(), refusal.why()) : it.leave());
+        });
+    }
+
+    /// Asks the group's coordinator what share coordinators are to do, has them do it, and tells it what they did.
+    void change(
+            Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
+            Consumer<Outcome> done) {
+        routing.ask(request, group, question, it -> {
+            if (it.questions().isEmpty()) done.accept(new Outcome(it.answer(), List.of(), List.of()));
+            else run(request, group, it.questions(), done);
+        }, why -> done.accept(Outcome.refused(GroupErrors.code(why), null)));
+    }
+
+    private void run(Request request, String group, List<StateQuestion> questions, Consumer<Outcome> done) {
+        var gather = new Gather<StateAnswer>(request.loop(), answers -> routing.<Leave>ask(request, group,
+                (coordinator, _, _) -> coordinator.shareOffsets().errandsDone(group, questions, answers),
+                leave -> done.accept(new Outcome(leave, questions, answers)),
+                why -> done.accept(Outcome.refused(GroupErrors.code(why), null))));
+        for (StateQuestion each : questions) loops[request.loop().index()].states().ask(each, gather.slot()::put);
+        gather.allAsked();
+    }
+
+    /// The five APIs by which other brokers ask share coordinators of this one.
+    void state(Request request, Responder responder) {
+        var body = Bodies.read(request, request.api()::readRequest);
+        List<StateQuestion> questions = ShareStateMessages.questions(body);
+        var gather = new Gather<StateAnswer>(request.loop(),
+                answers -> responder.send(ShareStateMessages.response(body, answers.iterator())::write));
+        for (StateQuestion each : questions) loops[request.loop().index()].states().askHere(each, gather.slot()::put);
+        gather.allAsked();
+    }
+}

@@ -1,0 +1,74 @@
+package moldau.broker.config;
+
+import java.util.IdentityHashMap;
+import java.util.function.Supplier;
+import moldau.base.settings.Settings;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.Features;
+import moldau.state.cluster.Sorted;
+import moldau.state.group.ShareLimits;
+import moldau.state.share.DeliveryRules;
+
+/// What holds for each share group (KIP-932) under the image of the moment, each worked out once: groups without
+/// own configs share one. One per loop.
+public final class ShareGroupConfigs implements ShareLimits.OfGroup {
+    private static final int REMEMBERED_MAX = 10_000;
+
+    private final Configs configs;
+    private final Supplier<ClusterImage> image;
+    private final IdentityHashMap<Sorted<String, String>, Terms> known = new IdentityHashMap<>();
+    private ConfigLayers layers;
+
+    /// @param committedOnly read_committed
+    /// @param offsetReset `latest`, `earliest`, or `by_duration:` and a duration
+    /// @param deadLetterTopic empty if there is none
+    /// @param copiesRecords whether dead letters have the keys and values of their records
+    public record Terms(
+            ShareLimits limits, DeliveryRules rules, boolean committedOnly, String offsetReset,
+            String deadLetterTopic, boolean copiesRecords) {}
+
+    public ShareGroupConfigs(Configs configs, Supplier<ClusterImage> image) {
+        this.configs = configs;
+        this.image = image;
+    }
+
+    @Override
+    public ShareLimits of(String group) {
+        return terms(group).limits();
+    }
+
+    public Terms terms(String group) {
+        ClusterImage now = image.get();
+        ConfigLayers holding = configs.layers(now);
+        if (holding != layers || known.size() > REMEMBERED_MAX) known.clear();
+        layers = holding;
+        Terms terms = known.computeIfAbsent(now.config(ConfigResource.group(group)), own -> terms(holding, own));
+        if (now.feature(Features.SHARE) >= Features.SHARE_DEAD_LETTERS
+                || !terms.rules().keepsDeadLetters()) return terms;
+        DeliveryRules it = terms.rules();
+        return new Terms(terms.limits(),
+                new DeliveryRules(it.lockMs(), it.deliveriesMax(), it.locksMax(), it.mayRenew(), false),
+                terms.committedOnly(), terms.offsetReset(), "", false);
+    }
+
+    private static Terms terms(ConfigLayers layers, Sorted<String, String> own) {
+        Settings broker = layers.effective();
+        Settings group = GroupConfigs.effective(layers, own.toMap());
+        String deadLetterTopic = group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
+        var limits = new ShareLimits(
+                GroupBounds.within(broker, group, GroupSettings.SHARE_SESSION_TIMEOUT_MS),
+                GroupBounds.within(broker, group, GroupSettings.SHARE_HEARTBEAT_INTERVAL_MS),
+                GroupBounds.within(broker, group, GroupSettings.SHARE_ASSIGNMENT_INTERVAL_MS),
+                broker.get(ShareGroupSettings.GROUP_SHARE_MAX_SIZE),
+                broker.get(ShareGroupSettings.GROUP_SHARE_INITIALIZE_RETRY_INTERVAL_MS));
+        var rules = new DeliveryRules(
+                GroupBounds.within(broker, group, GroupSettings.SHARE_RECORD_LOCK_DURATION_MS),
+                GroupBounds.within(broker, group, GroupSettings.SHARE_DELIVERY_COUNT_LIMIT),
+                GroupBounds.within(broker, group, GroupSettings.SHARE_PARTITION_MAX_RECORD_LOCKS),
+                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), !deadLetterTopic.isEmpty());
+        return new Terms(limits, rules, group.get(GroupSettings.SHARE_ISOLATION_LEVEL).equals("read_committed"),
+                group.get(GroupSettings.SHARE_AUTO_OFFSET_RESET),
+                deadLetterTopic, group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
+    }
+}

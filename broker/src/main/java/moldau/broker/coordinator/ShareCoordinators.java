@@ -1,0 +1,112 @@
+package moldau.broker.coordinator;
+
+import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import moldau.base.settings.Settings;
+import moldau.broker.config.ShareGroupSettings;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.log.Log;
+import moldau.state.Refusal;
+import moldau.state.Reply;
+import moldau.state.cluster.TopicImage;
+import moldau.state.group.GroupErrors;
+import moldau.state.share.ShareCoordinator;
+import moldau.state.share.ShareStateRecord;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Uuid;
+import moldau.wire.WireWriter;
+
+/// The share coordinators of one shard: one for each partition of `__share_group_state` that we lead there. On the
+/// shard's loop.
+public final class ShareCoordinators implements Component {
+    private static final RecordFormat<ShareStateRecord> FORMAT = new RecordFormat<>() {
+        @Override
+        public ShareStateRecord read(ByteBuffer key, ByteBuffer value) {
+            return ShareStateRecord.read(key, value);
+        }
+
+        @Override
+        public void writeKey(ShareStateRecord record, WireWriter out) {
+            record.writeKey(out);
+        }
+
+        @Override
+        public boolean writeValue(ShareStateRecord record, WireWriter out) {
+            return record.writeValue(out);
+        }
+    };
+
+    private final Shard shard;
+    private final int pruneMs;
+    private final Coordinators<ShareStateRecord, ShareCoordinator> coordinators;
+    private boolean isStopped;
+
+    public ShareCoordinators(Shard shard, Settings settings, BiConsumer<Partition, RuntimeException> cannotLoad) {
+        this.shard = shard;
+        this.pruneMs = settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS);
+        this.coordinators = new Coordinators<>(CoordinatorTopics.SHARES, FORMAT, () -> {
+            var machine = new ShareCoordinator(new ShareCoordinator.Pace(
+                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
+                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS)),
+                    this::partitionCount);
+            machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
+            return machine;
+        }, settings.get(ShareGroupSettings.SHARE_COORDINATOR_WRITE_TIMEOUT_MS), cannotLoad);
+    }
+
+    private int partitionCount(Uuid topicId) {
+        TopicImage topic = shard.image().topic(topicId);
+        return topic == null ? 0 : topic.partitionCount();
+    }
+
+    @Override
+    public void leads(Partition partition) {
+        coordinators.leads(partition, hosted -> pruneLater(partition, hosted, 0, 0));
+    }
+
+    @Override
+    public void leadsNoMore(Partition partition) {
+        coordinators.leadsNoMore(partition);
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+
+    /// Asks the coordinator of a partition; the answer comes on this shard's loop.
+    public void ask(int partition, StateQuestion question, Consumer<StateAnswer> answer) {
+        coordinators.ask(partition, new Reply<StateAnswer>() {
+            @Override
+            public void answer(StateAnswer it) {
+                answer.accept(it);
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                answer.accept(StateAnswer.refusal(GroupErrors.code(why), null));
+            }
+        }, machine -> _ -> machine.ask(question, shard.clock().nowMs()));
+    }
+
+    /// Cuts the log where the round before found that it could be: by now the snapshots that make the rest useless
+    /// are committed and on the platter, or nothing is cut.
+    ///
+    /// @param neededFrom as of the log's `end`
+    private void pruneLater(
+            Partition partition, Hosted<ShareStateRecord, ShareCoordinator> hosted, long neededFrom, long end) {
+        shard.loop().at(shard.clock().nowNanos() + pruneMs * 1_000_000L, () -> {
+            if (isStopped || hosted.isEnded()) return;
+            Log log = partition.log();
+            boolean isSafe = log.highWatermark() >= end && log.recoveryPoint() >= end;
+            if (isSafe && neededFrom > log.startOffset()) partition.raiseStart(neededFrom);
+            long needed = hosted.isActive() ? hosted.machine().neededFrom() : 0;
+            if (needed > log.startOffset()) partition.sync();
+            pruneLater(partition, hosted, needed, log.endOffset());
+        });
+    }
+}

@@ -1,0 +1,294 @@
+package moldau.broker.share;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import moldau.base.Disk;
+import moldau.base.Printable;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
+import moldau.broker.config.ConfigLayers;
+import moldau.broker.config.Configs;
+import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.config.ShareGroupSettings;
+import moldau.broker.config.TopicConfigs;
+import moldau.broker.config.TopicSettings;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.Brokers;
+import moldau.broker.logging.Seldom;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
+import moldau.broker.partition.Waiter;
+import moldau.log.Log;
+import moldau.log.Origin;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.TopicImage;
+import moldau.state.share.StateBatch;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Header;
+import moldau.wire.batch.Records;
+import moldau.wire.batch.Validated;
+import moldau.wire.batch.Validation;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.ProduceRequest;
+import moldau.wire.message.ProduceResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Puts records that a share group has given up into its dead-letter topic (KIP-1191). On one loop.
+///
+/// What can pass is waited for however long it takes, and the group's start waits with it. Only if the topic is not
+/// one for dead letters, or refuses them for good, the records end without; the log says so.
+public final class DeadLetters implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+    private static final String HEADER = "__dlq.errors.";
+    private static final long PAUSE_NANOS = 250_000_000;
+    private static final int TIMEOUT_MS = 20_000;
+    private static final int CREATE_VERSION = 7;
+    private static final int PRODUCE_VERSION = 12;
+    private static final short ALL_REPLICAS = -1;
+
+    private final Shard shard;
+    private final Shards shards;
+    private final Configs configs;
+    private final Brokers brokers;
+    private final ControllerChannel controller;
+    private final Seldom troubles;
+    private boolean isStopped;
+
+    /// @param sent gets the last offset that is done with
+    private record Parcel(
+            Partition source, int leaderEpoch, String group, ShareGroupConfigs.Terms terms, StateBatch dead,
+            LongConsumer sent) {
+        String topic() {
+            return terms.deadLetterTopic();
+        }
+    }
+
+    public DeadLetters(Shard shard, Shards shards, Configs configs, Brokers brokers, ControllerChannel controller) {
+        this.shard = shard;
+        this.shards = shards;
+        this.configs = configs;
+        this.brokers = brokers;
+        this.controller = controller;
+        this.troubles = new Seldom(shard.clock());
+    }
+
+    /// Sends the letters of the first of `dead`, as many as fit into one batch.
+    ///
+    /// @param sent gets the last offset that is done with, later; nothing if we lead `source` no more
+    void send(Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, LongConsumer sent) {
+        var parcel = new Parcel(source, source.leaderEpoch(), group, terms, dead, sent);
+        shard.loop().insist(() -> send(parcel));
+    }
+
+    private void send(Parcel parcel) {
+        if (isStopped || parcel.source.leaderEpoch() != parcel.leaderEpoch) return;
+        ConfigLayers layers = configs.layers(shard.image());
+        String prefix = layers.effective().get(ShareGroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
+        TopicImage topic = shard.image().topic(parcel.topic());
+        if (parcel.topic().isEmpty()) {
+            parcel.sent.accept(parcel.dead.last());
+        } else if (!parcel.topic().startsWith(prefix)) {
+            drop(parcel, "its name has to begin with " + prefix + " (errors.deadletterqueue.topic.name.prefix)");
+        } else if (topic == null) {
+            boolean mayCreate =
+                    layers.effective().get(ShareGroupSettings.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE);
+            if (mayCreate) create(parcel);
+            else drop(parcel, "there is no such topic: create it with errors.deadletterqueue.group.enable=true");
+        } else if (!TopicConfigs.effective(layers, shard.image().config(ConfigResource.topic(topic.name())).toMap())
+                .get(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
+            drop(parcel, "it needs errors.deadletterqueue.group.enable=true");
+        } else {
+            produce(parcel, topic);
+        }
+    }
+
+    private void create(Parcel parcel) {
+        var topic = CreateTopicsRequest.Topic.DEFAULT.withName(parcel.topic())
+                .withNumPartitions(-1).withReplicationFactor((short) -1)
+                .withConfigs(List.of(
+                        new CreateTopicsRequest.Config(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.key(), "true"),
+                        new CreateTopicsRequest.Config(TopicSettings.MESSAGE_TIMESTAMP_TYPE.key(), "CreateTime")));
+        var request = CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(TIMEOUT_MS);
+        controller.ask(request, CREATE_VERSION, shard.loop(), response -> {
+            short error = response instanceof CreateTopicsResponse it && !it.topics().isEmpty()
+                    ? it.topics().getFirst().errorCode() : Errors.REQUEST_TIMED_OUT;
+            if (error == Errors.INVALID_TOPIC_EXCEPTION) drop(parcel, "no topic can have that name");
+            else again(parcel, error == Errors.TOPIC_ALREADY_EXISTS ? Errors.NONE : error);
+        });
+    }
+
+    private void produce(Parcel parcel, TopicImage topic) {
+        int index = parcel.source.name().partition() % topic.partitionCount();
+        int leader = topic.partition(index).leader();
+        Letters letters;
+        try {
+            letters = write(parcel, configs.of(topic.name(), shard.image()).rules().batchBytesMax());
+        } catch (DiskFault | Malformed _) {
+            again(parcel, Errors.KAFKA_STORAGE_ERROR);
+            return;
+        }
+        Consumer<Short> outcome = error -> shard.loop().insist(() -> {
+            if (error == Errors.NONE) parcel.sent.accept(letters.last);
+            else if (isFinal(error)) drop(parcel, Errors.message(error));
+            else again(parcel, error);
+        });
+        if (brokers.isSelf(leader)) {
+            Shard there = shards.of(topic.id(), index);
+            ShareLoop.on(there.loop(), () -> append(there.partition(topic.id(), index), letters.batch, outcome));
+            return;
+        }
+        var data = ProduceRequest.Topic.DEFAULT.withName(topic.name()).withTopicId(topic.id())
+                .withPartitionData(List.of(new ProduceRequest.Partition(index, letters.batch)));
+        brokers.ask(leader, new ProduceRequest(null, ALL_REPLICAS, TIMEOUT_MS, List.of(data)), response ->
+                outcome.accept(!(response instanceof ProduceResponse it) ? Errors.NETWORK_EXCEPTION
+                        : it.responses().stream().flatMap(row -> row.partitionResponses().stream())
+                                .map(ProduceResponse.Partition::errorCode)
+                                .findFirst().orElse(Errors.NETWORK_EXCEPTION)));
+    }
+
+    private static boolean isFinal(short error) {
+        return error == Errors.INVALID_RECORD || error == Errors.MESSAGE_TOO_LARGE
+                || error == Errors.RECORD_LIST_TOO_LARGE;
+    }
+
+    /// On the partition's loop.
+    private static void append(Partition partition, ByteBuffer batch, Consumer<Short> outcome) {
+        if (partition == null || !partition.isLeader() || !partition.leading().hasEnoughInSync()) {
+            outcome.accept(partition != null && partition.isLeader()
+                    ? Errors.NOT_ENOUGH_REPLICAS : Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
+        Shard shard = partition.shard();
+        if (!(new Validation().validate(batch, partition.rules(), PRODUCE_VERSION, shard.clock().wallMs())
+                instanceof Validated.Accepted accepted)) {
+            outcome.accept(Errors.INVALID_RECORD);
+            return;
+        }
+        try {
+            var appended = partition.append(
+                    accepted.buffer().limit(accepted.position() + accepted.size()).position(accepted.position()),
+                    Origin.CLIENT);
+            shard.writeGathered();
+            if (appended instanceof moldau.log.Appended.At at && at.lastOffset() < partition.log().endOffset()) {
+                partition.whenCommitted(at.lastOffset() + 1, new Outcome(outcome));
+                return;
+            }
+        } catch (DiskFault fault) {
+            shard.broken(partition, fault);
+        }
+        outcome.accept(Errors.KAFKA_STORAGE_ERROR);
+    }
+
+    private record Outcome(Consumer<Short> outcome) implements Waiter {
+        @Override
+        public void committed() {
+            outcome.accept(Errors.NONE);
+        }
+
+        @Override
+        public void failed(short error) {
+            outcome.accept(error);
+        }
+    }
+
+    /// @param last the offset of the last record that has a letter in `batch`
+    private record Letters(ByteBuffer batch, long last) {}
+
+    private Letters write(Parcel parcel, int bytesMax) {
+        var originals = new HashMap<Long, moldau.wire.batch.Record>();
+        long last = parcel.terms.copiesRecords() ? read(parcel, originals) : parcel.dead.last();
+        long wallMs = shard.clock().wallMs();
+        try (var builder = new BatchBuilder()) {
+            builder.begin();
+            long room = bytesMax - Batch.HEADER_SIZE;
+            long offset = parcel.dead.first();
+            for (; offset <= last; offset++) {
+                List<Header> headers = headers(parcel, offset);
+                var original = originals.get(offset);
+                ByteBuffer key = original == null ? null : original.key();
+                ByteBuffer value = original == null ? null : original.value();
+                long size = BatchBuilder.sizeMaxOf(key, value, headers);
+                if (size > room && builder.count() > 0) break;
+                builder.append(wallMs, size > room ? null : key, size > room ? null : value, headers);
+                room -= size;
+            }
+            ByteBuffer built = builder.build(Head.DEFAULT);
+            return new Letters(ByteBuffer.allocate(built.remaining()).put(built).flip(), offset - 1);
+        }
+    }
+
+    /// Finds the dead records that lie in one batch of the log; deleted ones stay without.
+    ///
+    /// @return the last offset that was looked for
+    private static long read(Parcel parcel, Map<Long, moldau.wire.batch.Record> into) {
+        Log log = parcel.source.log();
+        StateBatch dead = parcel.dead;
+        if (dead.first() < log.startOffset()) return Math.min(dead.last(), log.startOffset() - 1);
+        Disk.Slice slice = dead.first() < log.endOffset() ? log.read(dead.first(), 1, true, log.endOffset()) : null;
+        if (slice == null) return dead.last();
+        var bytes = ByteBuffer.allocate(slice.bytes());
+        try {
+            slice.file().read(slice.position(), bytes);
+        } finally {
+            slice.release();
+        }
+        Batch batch = new Batch().wrap(bytes.flip());
+        try (var records = new Records()) {
+            for (records.over(batch); !batch.isControl() && records.next() && records.offset() <= dead.last(); ) {
+                if (records.offset() >= dead.first()) into.put(records.offset(), records.record());
+            }
+        }
+        return Math.clamp(batch.lastOffset(), dead.first(), dead.last());
+    }
+
+    private static List<Header> headers(Parcel parcel, long offset) {
+        boolean isWornOut = parcel.dead.deliveries() >= parcel.terms.rules().deliveriesMax();
+        return List.of(
+                header("topic", parcel.source.name().topic()),
+                header("partition", parcel.source.name().partition()),
+                header("offset", offset),
+                header("group", parcel.group),
+                header("delivery.count", parcel.dead.deliveries()),
+                // Programs that read dead letters tell the two causes by these words.
+                header("message", isWornOut
+                        ? "Offset delivery count exceeded the threshold." : "Offset rejected by client."));
+    }
+
+    private static Header header(String name, Object value) {
+        return new Header(HEADER + name, ByteBuffer.wrap(value.toString().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void again(Parcel parcel, short error) {
+        if (error != Errors.NONE && troubles.isDue("waits " + parcel.topic())) {
+            LOG.warn("Dead letters of share group {} wait for topic {}: {}",
+                    Printable.escape(parcel.group), Printable.escape(parcel.topic()), Errors.message(error));
+        }
+        shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> send(parcel));
+    }
+
+    private void drop(Parcel parcel, String why) {
+        if (troubles.isDue("drops " + parcel.topic())) {
+            LOG.error("Share group {} gives up offsets {} to {} of {} without dead letters in {}: {}",
+                    Printable.escape(parcel.group), parcel.dead.first(), parcel.dead.last(), parcel.source,
+                    Printable.escape(parcel.topic()), why);
+        }
+        parcel.sent.accept(parcel.dead.last());
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+}

@@ -1,0 +1,16 @@
+package moldau.broker.share;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import moldau.state.share.StateBatch;
+import moldau.wire.Errors;
+
+/// What a fetch has got of one partition.
+///
+/// @param records the batches of the log that hold them, with other records perhaps
+/// @param count how many offsets were acquired
+/// @param error why nothing could be read
+/// @param isCutShort it passed over so much that others had to have their turn: there may be more
+record Delivery(List<StateBatch> acquired, long count, ByteBuffer records, short error, boolean isCutShort) {
+    static final Delivery NOTHING = new Delivery(List.of(), 0, ByteBuffer.allocate(0), Errors.NONE, false);
+}

@@ -1,0 +1,124 @@
+package moldau.broker.share;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Disk;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
+import moldau.broker.partition.Partition;
+import moldau.log.AbortedTransaction;
+import moldau.state.share.Acquisition;
+import moldau.state.share.SharePartition;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+
+/// Shows an acquisition the batches of a log, and keeps those of which it takes records. The log is read in pieces
+/// that grow, so that a member who wants ten records does not cost a megabyte.
+///
+/// Markers and aborted batches are passed over here: nobody has to acknowledge them, and none becomes a dead letter.
+final class DeliveryReader {
+    private static final int PIECE_BYTES_MIN = 16 << 10;
+    private static final int PIECE_BYTES_MAX = 1 << 20;
+    /// Of one partition in one turn of the loop.
+    private static final int READ_BYTES_MAX = 4 << 20;
+
+    private final Partition partition;
+    private final Acquisition acquisition;
+    private final boolean committedOnly;
+    private final List<ByteBuffer> kept = new ArrayList<>();
+    private int keptBytes;
+
+    DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly) {
+        this.partition = partition;
+        this.acquisition = acquisition;
+        this.committedOnly = committedOnly;
+    }
+
+    /// @param isFirst whether one batch may exceed `bytesMax`
+    Delivery read(int bytesMax, boolean isFirst) {
+        long upTo = partition.visibleEnd(committedOnly);
+        long readBytes = 0;
+        long next = acquisition.nextOffset();
+        short error = Errors.NONE;
+        try {
+            int pieceBytes = PIECE_BYTES_MIN;
+            while (next != SharePartition.NOTHING && next < upTo && readBytes < READ_BYTES_MAX) {
+                Disk.Slice slice = partition.read(next, pieceBytes, true, upTo);
+                if (slice == null) break;
+                readBytes += slice.bytes();
+                if (!show(slice, next, upTo, bytesMax, isFirst)) break;
+                if (acquisition.nextOffset() == next) throw new Malformed("no batch for offset " + next);
+                next = acquisition.nextOffset();
+                pieceBytes = Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
+            }
+        } catch (Malformed _) {
+            error = partition.shard().scrubbing().suspect(partition, next);
+        } catch (DiskFault fault) {
+            error = failed(fault, next);
+        }
+        if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
+        return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
+                acquisition.count() > 0 ? Errors.NONE : error, readBytes >= READ_BYTES_MAX);
+    }
+
+    private short failed(DiskFault fault, long offset) {
+        if (fault.kind() == DiskFault.Kind.ROTTEN) return partition.shard().scrubbing().suspect(partition, offset);
+        partition.shard().broken(partition, fault);
+        return Errors.KAFKA_STORAGE_ERROR;
+    }
+
+    /// @return whether there is room for more
+    private boolean show(Disk.Slice slice, long from, long upTo, int bytesMax, boolean isFirst) {
+        var bytes = ByteBuffer.allocate(slice.bytes());
+        List<AbortedTransaction> aborted;
+        try {
+            slice.file().read(slice.position(), bytes);
+            aborted = committedOnly ? partition.log().abortedTransactions(from, upTo, slice) : List.of();
+        } finally {
+            slice.release();
+        }
+        for (var batches = new Batches().over(bytes.flip()); batches.next(); ) {
+            Batch batch = batches.batch();
+            long next = acquisition.nextOffset();
+            if (next == SharePartition.NOTHING) return false;
+            if (batch.lastOffset() < next) continue;
+            // What is skipped is never delivered, so a damaged offset must not be believed.
+            if (batch.lastOffset() >= upTo || batch.baseOffset() > next && !batch.isIntact()) {
+                throw new Malformed("a batch up to offset " + batch.lastOffset());
+            }
+            if (batch.isControl() || batch.recordCount() == 0 || isAborted(batch, aborted)) {
+                if (!batch.isIntact()) throw new Malformed("a damaged batch at " + batch.baseOffset());
+                acquisition.pass(batch.lastOffset());
+            } else if (batch.size() > bytesMax - keptBytes && !(isFirst && kept.isEmpty())) {
+                return false;
+            } else if (!batch.isIntact()) {
+                // A member would reject it for good, while another replica may still mend it.
+                throw new Malformed("a damaged batch at " + batch.baseOffset());
+            } else if (acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset())) {
+                kept.add(bytes.slice(batch.position(), batch.size()));
+                keptBytes += batch.size();
+            }
+        }
+        return true;
+    }
+
+    private static boolean isAborted(Batch batch, List<AbortedTransaction> aborted) {
+        if (!batch.isTransactional()) return false;
+        for (AbortedTransaction each : aborted) {
+            if (each.producerId() == batch.producerId()
+                    && each.firstOffset() <= batch.baseOffset() && batch.baseOffset() <= each.lastOffset()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private ByteBuffer joined() {
+        if (kept.size() == 1) return kept.getFirst();
+        var all = ByteBuffer.allocate(keptBytes);
+        kept.forEach(all::put);
+        return all.flip();
+    }
+}

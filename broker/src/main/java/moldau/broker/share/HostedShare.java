@@ -1,0 +1,293 @@
+package moldau.broker.share;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.base.Loop;
+import moldau.base.Printable;
+import moldau.base.Task;
+import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Watch;
+import moldau.state.Machine;
+import moldau.state.share.Acknowledgement;
+import moldau.state.share.Acquisition;
+import moldau.state.share.SharePartition;
+import moldau.state.share.SharePartition.Objection;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateBatch;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One share partition on a partition that we lead, in one leader epoch. On the partition's loop.
+///
+/// ```text
+///   read from the coordinator ──► no start yet: find it, write it ──► serve ──► end
+/// ```
+///
+/// One write is under way at a time; what changes meanwhile goes with the next. It ends when leadership does, when
+/// a write fails, and when nobody needs it: the next fetch begins anew from what the coordinator has.
+final class HostedShare {
+    static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
+            "The member holds no record of this partition: its locks have run out, or the leader has changed.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
+    private static final long IDLE_MS = 60_000;
+    private static final int DEAD_LETTERS_AT_ONCE = 500;
+
+    private final SharePartitionKey key;
+    private final Partition partition;
+    private final Shard shard;
+    private final Means means;
+    private final int leaderEpoch;
+    private final Watch watch;
+    /// Fetches that found nothing; each is woken once.
+    private final Set<Task> sleepers = new LinkedHashSet<>();
+    private List<Consumer<Objection>> unwritten = new ArrayList<>();
+    /// Null while loading.
+    private SharePartition machine;
+    private int stateEpoch;
+    private boolean isWriting;
+    private boolean isSendingLetters;
+    private boolean isEnded;
+    private Objection loadFailure;
+    private long usedMs;
+    private Loop.Timer timer;
+    private long timerMs = Machine.NEVER;
+
+    /// @param forget is told when one has ended
+    record Means(
+            ShareGroupConfigs configs, ShareStates states, DeadLetters deadLetters,
+                    Consumer<SharePartitionKey> forget) {}
+
+    HostedShare(SharePartitionKey key, Partition partition, Means means) {
+        this.key = key;
+        this.partition = partition;
+        this.shard = partition.shard();
+        this.means = means;
+        this.leaderEpoch = partition.leaderEpoch();
+        this.watch = partition.watch(this::news);
+        this.usedMs = shard.clock().nowMs();
+    }
+
+    void load() {
+        means.states().ask(new StateQuestion.Read(key, leaderEpoch), stored -> {
+            if (isEnded) return;
+            stateEpoch = stored.stateEpoch();
+            if (stored.isRefusal()) cannotLoad(stored);
+            else if (stored.progress().start() >= 0) serve(stored.progress());
+            else FirstOffset.find(partition, terms().offsetReset(), this::begin);
+        });
+    }
+
+    /// Where a group begins is written before anything is delivered: found again after a restart, `latest` would
+    /// pass over what was produced in between.
+    private void begin(long start) {
+        if (isEnded) return;
+        if (start < 0) {
+            cannotLoad(StateAnswer.refusal(Errors.NOT_LEADER_OR_FOLLOWER, null));
+            return;
+        }
+        ShareProgress progress = ShareProgress.startingAt(start);
+        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, progress), written -> {
+            if (isEnded) return;
+            if (written.isRefusal()) cannotLoad(written);
+            else serve(progress);
+        });
+    }
+
+    private void serve(ShareProgress stored) {
+        machine = new SharePartition(stored);
+        changed();
+    }
+
+    /// Members cannot make sense of a coordinator that is missing: for them there is nothing yet.
+    private void cannotLoad(StateAnswer refusal) {
+        if (ShareStates.isUnavailable(refusal.error())) {
+            LOG.warn("Share group {} gets nothing of {}: its share coordinator cannot be had", group(), partition);
+        } else {
+            loadFailure = objection(refusal);
+        }
+        end(Errors.NONE);
+    }
+
+    private static Objection objection(StateAnswer refusal) {
+        short error = switch (refusal.error()) {
+            case Errors.FENCED_LEADER_EPOCH, Errors.FENCED_STATE_EPOCH, Errors.NOT_LEADER_OR_FOLLOWER ->
+                    Errors.NOT_LEADER_OR_FOLLOWER;
+            case Errors.GROUP_ID_NOT_FOUND, Errors.UNKNOWN_TOPIC_OR_PARTITION -> refusal.error();
+            default -> ShareStates.isUnavailable(refusal.error())
+                    ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.UNKNOWN_SERVER_ERROR;
+        };
+        return new Objection(error, refusal.why() != null ? refusal.why() : Errors.message(refusal.error()));
+    }
+
+    /// Why it never served; null if it did, or may.
+    Objection loadFailure() {
+        return loadFailure;
+    }
+
+    boolean isLoaded() {
+        return machine != null;
+    }
+
+    /// Whether nobody waits for it and nobody holds anything of it.
+    boolean isIdle() {
+        return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
+    }
+
+    /// Roughly how many bytes there are from the first record that a member could get.
+    long bytesAhead() {
+        if (!hasWork()) return 0;
+        long next = machine.nextOffset(terms().rules());
+        return partition.log().bytesFrom(Math.max(next, partition.log().startOffset()));
+    }
+
+    private boolean hasWork() {
+        if (machine == null) return false;
+        ShareGroupConfigs.Terms terms = terms();
+        long next = machine.nextOffset(terms.rules());
+        return next != SharePartition.NOTHING && next < partition.visibleEnd(terms.committedOnly());
+    }
+
+    /// @param isFirst nothing was found for the answer yet, so one batch may exceed `bytesMax`
+    Delivery take(Acquisition.Demand demand, int bytesMax, boolean isFirst) {
+        usedMs = shard.clock().nowMs();
+        if (!hasWork()) return Delivery.NOTHING;
+        ShareGroupConfigs.Terms terms = terms();
+        machine.skip(machine.start(), partition.log().startOffset() - 1);
+        var acquisition = new Acquisition(machine, terms.rules(), demand, usedMs);
+        Delivery delivery = new DeliveryReader(partition, acquisition, terms.committedOnly()).read(bytesMax, isFirst);
+        flush();
+        return delivery;
+    }
+
+    void acknowledge(String member, List<Acknowledgement> said, Consumer<Objection> answer) {
+        usedMs = shard.clock().nowMs();
+        Objection objection = machine == null
+                ? NOTHING_HELD : machine.acknowledge(member, said, terms().rules(), usedMs);
+        if (objection != null || !machine.hasChanged() && !isWriting) {
+            answer.accept(objection);
+            return;
+        }
+        unwritten.add(answer);
+        changed();
+    }
+
+    void release(String member) {
+        if (machine == null) return;
+        machine.releaseAll(member, terms().rules());
+        changed();
+    }
+
+    /// Runs `sleeper` once there may be something to take, or this has ended.
+    void sleep(Task sleeper) {
+        if (isEnded) sleeper.run();
+        else sleepers.add(sleeper);
+    }
+
+    void leave(Task sleeper) {
+        sleepers.remove(sleeper);
+    }
+
+    /// The log or the settings have changed.
+    void news() {
+        if (isEnded) return;
+        if (partition.leaderEpoch() != leaderEpoch) {
+            end(partition.isGone() ? partition.goneError() : Errors.NOT_LEADER_OR_FOLLOWER);
+        } else if (!sleepers.isEmpty() && hasWork()) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        List<Task> woken = List.copyOf(sleepers);
+        sleepers.clear();
+        woken.forEach(Task::run);
+    }
+
+    private void changed() {
+        flush();
+        news();
+    }
+
+    private void flush() {
+        if (isEnded) return;
+        setTimer();
+        if (isWriting) return;
+        // Only what is known to be given up is sent as dead: all that is so now, once this write is confirmed.
+        StateBatch dead = isSendingLetters ? null : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
+        List<Consumer<Objection>> waiting = unwritten;
+        unwritten = new ArrayList<>();
+        if (!machine.hasChanged()) {
+            for (Consumer<Objection> each : waiting) each.accept(null);
+            sendLetters(dead);
+            return;
+        }
+        isWriting = true;
+        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange()), written -> {
+            isWriting = false;
+            Objection objection = written.isRefusal() ? objection(written) : null;
+            if (objection != null) end(objection.error());
+            for (Consumer<Objection> each : waiting) each.accept(objection);
+            sendLetters(dead);
+            flush();
+        });
+    }
+
+    private void sendLetters(StateBatch dead) {
+        if (dead == null || isEnded) return;
+        isSendingLetters = true;
+        means.deadLetters().send(partition, key.group(), terms(), dead, last -> {
+            isSendingLetters = false;
+            if (isEnded) return;
+            machine.archived(dead.first(), last);
+            changed();
+        });
+    }
+
+    private void setTimer() {
+        long wantedMs = Math.min(machine.nextDeadlineMs(), shard.clock().nowMs() + IDLE_MS);
+        if (wantedMs >= timerMs) return;
+        if (timer != null) timer.cancel();
+        timerMs = wantedMs;
+        // The clock's milliseconds are rounded down, so one more is never early.
+        timer = shard.loop().at((wantedMs + 1) * 1_000_000L, this::tick);
+    }
+
+    private void tick() {
+        timerMs = Machine.NEVER;
+        long nowMs = shard.clock().nowMs();
+        machine.expire(terms().rules(), nowMs);
+        if (isIdle() && nowMs - usedMs >= IDLE_MS) end(Errors.NONE);
+        else changed();
+    }
+
+    /// @param error for acknowledgements that have not been sent to the coordinator
+    void end(short error) {
+        if (isEnded) return;
+        assert error != Errors.NONE || unwritten.isEmpty() : key;
+        isEnded = true;
+        watch.leave();
+        if (timer != null) timer.cancel();
+        means.forget().accept(key);
+        for (Consumer<Objection> each : unwritten) each.accept(new Objection(error, null));
+        unwritten.clear();
+        wake();
+    }
+
+    private ShareGroupConfigs.Terms terms() {
+        return means.configs().terms(key.group());
+    }
+
+    private String group() {
+        return Printable.escape(key.group());
+    }
+}

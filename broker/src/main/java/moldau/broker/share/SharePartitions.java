@@ -1,0 +1,89 @@
+package moldau.broker.share;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.LeaderCheck;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.Features;
+import moldau.state.cluster.TopicImage;
+import moldau.state.share.Acknowledgement;
+import moldau.state.share.SharePartition.Objection;
+import moldau.state.share.SharePartitionKey;
+import moldau.wire.Errors;
+
+/// The share partitions that members are working on in one shard. Each is read from its coordinator when it is
+/// first fetched from, and dropped when nobody has asked for it for a while. On the shard's loop.
+public final class SharePartitions implements Component {
+    private final Shard shard;
+    private final HostedShare.Means means;
+    private final Map<SharePartitionKey, HostedShare> hosted = new LinkedHashMap<>();
+
+    public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetters deadLetters) {
+        this.shard = shard;
+        this.means = new HostedShare.Means(configs, states, deadLetters, hosted::remove);
+    }
+
+    /// How long members of `group` hold what they acquire.
+    public int lockMs(String group) {
+        return means.configs().terms(group).rules().lockMs();
+    }
+
+    /// @return why this broker does not serve the partition; [Errors#NONE] if it does
+    short check(SharePartitionKey key) {
+        TopicImage topic = shard.image().topic(key.topicId());
+        if (topic == null) return Errors.UNKNOWN_TOPIC_ID;
+        Partition partition = shard.partition(key.topicId(), key.partition());
+        return partition == null
+                ? LeaderCheck.absent(shard, topic, key.partition())
+                : LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false);
+    }
+
+    /// @param key of a partition that passed [#check]
+    /// @param isNew the member has not fetched from it so far: the group may have been deleted or put to other
+    ///     offsets since anybody did, so what is in memory counts only if it is in use
+    HostedShare open(SharePartitionKey key, boolean isNew) {
+        HostedShare known = hosted.get(key);
+        if (known != null && isNew && known.isIdle()) known.end(Errors.NONE);
+        known = hosted.get(key);
+        if (known != null) return known;
+        var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), means);
+        hosted.put(key, fresh);
+        fresh.load();
+        return fresh;
+    }
+
+    /// @param answer gets null once the acknowledgements are written, else why they do not count
+    public void acknowledge(SharePartitionKey key, String member, List<Acknowledgement> said,
+            Consumer<Objection> answer) {
+        short error = check(key);
+        HostedShare share = hosted.get(key);
+        if (error != Errors.NONE) answer.accept(new Objection(error, null));
+        else if (share == null) answer.accept(HostedShare.NOTHING_HELD);
+        else share.acknowledge(member, said, answer);
+    }
+
+    /// Gives others what a member holds.
+    public void release(SharePartitionKey key, String member) {
+        HostedShare share = hosted.get(key);
+        if (share != null) share.release(member);
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        if (hosted.isEmpty()) return;
+        if (delta.after().feature(Features.SHARE) == 0) stop();
+        // Other settings may let members have more.
+        for (HostedShare each : List.copyOf(hosted.values())) each.news();
+    }
+
+    @Override
+    public void stop() {
+        for (HostedShare each : List.copyOf(hosted.values())) each.end(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+}

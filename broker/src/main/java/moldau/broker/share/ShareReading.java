@@ -1,0 +1,200 @@
+package moldau.broker.share;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.broker.partition.Shards;
+import moldau.state.share.Acquisition;
+import moldau.state.share.SharePartition.Objection;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.StateBatch;
+import moldau.wire.Errors;
+
+/// One ShareFetch under way: takes what there is, and if that is nothing waits until there may be something or the
+/// time is up.
+///
+/// What is taken is locked and cannot be put back, so loops are visited one after the other, each with what those
+/// before it have left of the limits. During a round this belongs to the loop that is visited.
+public final class ShareReading {
+    private final Wish wish;
+    private final Loop home;
+    private final Task done;
+    private final List<Row> rows = new ArrayList<>();
+    private final List<Visit> visits = new ArrayList<>(1);
+    private final Task sleeper = this::woken;
+    private long recordsLeft;
+    private int bytesLeft;
+    private long bytesAhead;
+    private boolean wantsMore;
+
+    // Of the home loop alone.
+    private Loop.Timer timer;
+    private boolean isAway;
+    private boolean hasNews;
+    private boolean isTimeUp;
+    private boolean isOver;
+    private boolean isAbandoned;
+
+    /// @param demand of all partitions together
+    /// @param deadlineNanos it is answered at the latest then
+    public record Wish(Acquisition.Demand demand, int minBytes, int maxBytes, long deadlineNanos) {}
+
+    /// One partition of the fetch, and what came of it.
+    public static final class Row {
+        private final SharePartitionKey key;
+        private boolean isNew;
+        private HostedShare share;
+        private Delivery delivery = Delivery.NOTHING;
+        private Objection objection;
+        private boolean wasRead;
+
+        /// @param isNew to the member's session
+        public Row(SharePartitionKey key, boolean isNew) {
+            this.key = key;
+            this.isNew = isNew;
+        }
+
+        public SharePartitionKey key() {
+            return key;
+        }
+
+        public List<StateBatch> acquired() {
+            return delivery.acquired();
+        }
+
+        public ByteBuffer records() {
+            return delivery.records();
+        }
+
+        /// @return null if nothing is wrong
+        public Objection objection() {
+            return objection;
+        }
+
+        /// Whether there was a look at it; while it is loading there is none.
+        public boolean wasRead() {
+            return wasRead;
+        }
+    }
+
+    private record Visit(Loop loop, SharePartitions partitions, List<Row> rows) {}
+
+    /// @param loops of the loop with that index
+    /// @param done runs on `home` when the rows say what there is to say
+    public ShareReading(Wish wish, List<Row> rows, Loop home, Shards shards, IntFunction<ShareLoop> loops, Task done) {
+        this.wish = wish;
+        this.home = home;
+        this.done = done;
+        this.recordsLeft = wish.demand().recordsMax();
+        this.bytesLeft = wish.maxBytes();
+        for (Row row : rows) {
+            Loop loop = shards.of(row.key.topicId(), row.key.partition()).loop();
+            Visit visit = visits.stream().filter(it -> it.loop == loop).findFirst().orElse(null);
+            if (visit == null) {
+                visit = new Visit(loop, loops.apply(loop.index()).partitions(), new ArrayList<>());
+                visits.add(visit);
+            }
+            visit.rows.add(row);
+            this.rows.add(row);
+        }
+    }
+
+    public void start() {
+        round();
+        if (!isOver) timer = home.at(wish.deadlineNanos(), this::timeUp);
+    }
+
+    private void round() {
+        isAway = true;
+        hasNews = false;
+        wantsMore = false;
+        bytesAhead = 0;
+        visit(0, isTimeUp || wish.minBytes() <= 1);
+    }
+
+    /// @param takes whether to take records, or only to see if there are enough
+    private void visit(int index, boolean takes) {
+        if (index == visits.size()) {
+            if (!takes && bytesAhead >= wish.minBytes()) visit(0, true);
+            else ShareLoop.on(home, () -> back(takes));
+            return;
+        }
+        Visit visit = visits.get(index);
+        ShareLoop.on(visit.loop, () -> {
+            for (Row row : visit.rows) look(visit.partitions, row, takes);
+            visit(index + 1, takes);
+        });
+    }
+
+    private void look(SharePartitions partitions, Row row, boolean takes) {
+        if (row.share != null) row.share.leave(sleeper);
+        short error = partitions.check(row.key);
+        row.objection = error != Errors.NONE ? new Objection(error, null)
+                : row.share == null ? null : row.share.loadFailure();
+        if (row.objection != null) return;
+        row.share = partitions.open(row.key, row.isNew);
+        row.isNew = false;
+        row.wasRead = row.share.isLoaded();
+        if (!takes) {
+            bytesAhead += row.share.bytesAhead();
+        } else if (recordsLeft > 0) {
+            Acquisition.Demand all = wish.demand();
+            row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(),
+                    all.lotSize()),
+                    Math.max(0, bytesLeft), recordsLeft == all.recordsMax());
+            recordsLeft -= row.delivery.count();
+            bytesLeft -= row.delivery.records().remaining();
+            wantsMore |= row.delivery.isCutShort();
+            if (row.delivery.error() != Errors.NONE) row.objection = new Objection(row.delivery.error(), null);
+        }
+        if (recordsLeft == wish.demand().recordsMax()) row.share.sleep(sleeper);
+    }
+
+    private void back(boolean took) {
+        isAway = false;
+        boolean hasAnswer = rows.isEmpty() || recordsLeft < wish.demand().recordsMax()
+                || rows.stream().anyMatch(row -> row.objection != null);
+        if (hasAnswer || isAbandoned || isTimeUp && took) finish();
+        else if (hasNews || wantsMore || isTimeUp) home.insist(this::news);
+    }
+
+    /// On any loop, and perhaps from within an append: so later.
+    private void woken() {
+        home.insist(this::news);
+    }
+
+    private void news() {
+        hasNews = true;
+        if (!isAway && !isOver) round();
+    }
+
+    private void timeUp() {
+        isTimeUp = true;
+        news();
+    }
+
+    /// The member has gone.
+    public void abandon() {
+        isAbandoned = true;
+        if (!isAway && !isOver) finish();
+    }
+
+    private void finish() {
+        isOver = true;
+        if (timer != null) timer.cancel();
+        boolean releases = isAbandoned;
+        for (Visit visit : visits) {
+            ShareLoop.on(visit.loop, () -> {
+                for (Row row : visit.rows) {
+                    if (row.share != null) row.share.leave(sleeper);
+                    if (releases && !row.acquired().isEmpty()) visit.partitions.release(row.key,
+                            wish.demand().member());
+                }
+            });
+        }
+        if (!isAbandoned) done.run();
+    }
+}

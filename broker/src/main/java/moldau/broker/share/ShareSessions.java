@@ -1,0 +1,110 @@
+package moldau.broker.share;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.state.share.SharePartitionKey;
+import moldau.wire.Errors;
+
+/// Which partitions each member fetches from this broker, so that its requests name only what changes. A session
+/// ends with the connection that opened it.
+///
+/// There is one table for all loops, behind a lock: a member may come back by a connection on any of them, and the
+/// limit is the broker's.
+public final class ShareSessions {
+    /// The epoch of a request that opens a session, and of one that closes it.
+    public static final int OPENS = 0;
+    public static final int CLOSES = -1;
+
+    /// More than a broker leads; a client must not grow a session for ever.
+    private static final int PARTITIONS_MAX = 100_000;
+
+    private final int sessionsMax;
+    private final Map<Member, Session> sessions = new HashMap<>();
+
+    public record Member(String group, String id) {}
+
+    private static final class Session {
+        final Object connection;
+        final Set<SharePartitionKey> fetched = new LinkedHashSet<>();
+        /// Also those it has forgotten: it may still hold records of them.
+        final Set<SharePartitionKey> touched = new LinkedHashSet<>();
+        int nextEpoch = 1;
+
+        Session(Object connection) {
+            this.connection = connection;
+        }
+    }
+
+    /// Where a request stands with its session.
+    ///
+    /// @param fetched what it is to read, in an order that gives each partition its turn to be first
+    /// @param added those of them that the session did not have
+    /// @param released where the member is to lose what it holds, since the session has ended
+    public record Step(
+            short error, List<SharePartitionKey> fetched, Set<SharePartitionKey> added,
+                    Set<SharePartitionKey> released) {
+        static Step of(short error) {
+            return new Step(error, List.of(), Set.of(), Set.of());
+        }
+    }
+
+    /// @param sessionsMax `group.share.max.share.sessions`
+    public ShareSessions(int sessionsMax) {
+        this.sessionsMax = sessionsMax;
+    }
+
+    /// @param named partitions that the member wants from now on
+    /// @param forgotten those that it wants no more
+    public synchronized Step fetch(
+            Member member, int epoch, Object connection,
+            Collection<SharePartitionKey> named, Collection<SharePartitionKey> forgotten) {
+        if (epoch == OPENS) {
+            Session before = sessions.get(member);
+            if (before == null && sessions.size() >= sessionsMax) return Step.of(Errors.SHARE_SESSION_LIMIT_REACHED);
+            var fresh = new Session(connection);
+            if (before != null) fresh.touched.addAll(before.touched);
+            sessions.put(member, fresh);
+        } else {
+            Step step = acknowledge(member, epoch);
+            if (step.error() != Errors.NONE || epoch == CLOSES) return step;
+        }
+        Session session = sessions.get(member);
+        var added = new HashSet<SharePartitionKey>();
+        for (SharePartitionKey each : named) {
+            if (session.touched.size() >= PARTITIONS_MAX && !session.touched.contains(each)) {
+                return Step.of(Errors.INVALID_REQUEST);
+            }
+            session.touched.add(each);
+            if (session.fetched.add(each)) added.add(each);
+        }
+        forgotten.forEach(session.fetched::remove);
+        var fetched = new ArrayList<>(session.fetched);
+        Collections.rotate(fetched, -epoch);
+        return new Step(Errors.NONE, fetched, added, Set.of());
+    }
+
+    public synchronized Step acknowledge(Member member, int epoch) {
+        if (epoch == OPENS) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
+        Session session = sessions.get(member);
+        if (session == null) return Step.of(Errors.SHARE_SESSION_NOT_FOUND);
+        if (epoch == CLOSES) return new Step(Errors.NONE, List.of(), Set.of(), sessions.remove(member).touched);
+        if (epoch != session.nextEpoch) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
+        session.nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        return Step.of(Errors.NONE);
+    }
+
+    /// Ends the member's session if it is still that of this connection.
+    ///
+    /// @return where the member is to lose what it holds
+    public synchronized Set<SharePartitionKey> disconnected(Member member, Object connection) {
+        Session session = sessions.get(member);
+        return session == null || session.connection != connection ? Set.of() : sessions.remove(member).touched;
+    }
+}

@@ -1,0 +1,166 @@
+package moldau.broker.share;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.base.fault.Malformed;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateBatch;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.DeleteShareGroupStateRequest;
+import moldau.wire.message.DeleteShareGroupStateResponse;
+import moldau.wire.message.InitializeShareGroupStateRequest;
+import moldau.wire.message.InitializeShareGroupStateResponse;
+import moldau.wire.message.ReadShareGroupStateRequest;
+import moldau.wire.message.ReadShareGroupStateResponse;
+import moldau.wire.message.ReadShareGroupStateSummaryRequest;
+import moldau.wire.message.ReadShareGroupStateSummaryResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.WriteShareGroupStateRequest;
+import moldau.wire.message.WriteShareGroupStateResponse;
+
+/// Questions to share coordinators and their answers, as the five APIs between brokers carry them.
+public final class ShareStateMessages {
+    private ShareStateMessages() {}
+
+    static Request request(StateQuestion question) {
+        String group = question.key().group();
+        Uuid topic = question.key().topicId();
+        int index = question.key().partition();
+        return switch (question) {
+            case StateQuestion.Initialize it -> new InitializeShareGroupStateRequest(group, List.of(
+                    new InitializeShareGroupStateRequest.Topic(topic, List.of(
+                            new InitializeShareGroupStateRequest.Partition(index, it.stateEpoch(), it.start())))));
+            case StateQuestion.Read it -> new ReadShareGroupStateRequest(group, List.of(
+                    new ReadShareGroupStateRequest.Topic(topic, List.of(
+                            new ReadShareGroupStateRequest.Partition(index, it.leaderEpoch())))));
+            case StateQuestion.Write it -> new WriteShareGroupStateRequest(group, List.of(
+                    new WriteShareGroupStateRequest.Topic(topic, List.of(new WriteShareGroupStateRequest.Partition(
+                            index, it.stateEpoch(), it.leaderEpoch(), it.change().start(), it.change().finished(),
+                            map(it.change().batches(), batch -> new WriteShareGroupStateRequest.StateBatch(
+                                    batch.first(), batch.last(), batch.state().code(),
+                                            (short) batch.deliveries())))))));
+            case StateQuestion.Summarize _ -> new ReadShareGroupStateSummaryRequest(group, List.of(
+                    new ReadShareGroupStateSummaryRequest.Topic(topic, List.of(
+                            new ReadShareGroupStateSummaryRequest.Partition(index, 0)))));
+            case StateQuestion.Delete _ -> new DeleteShareGroupStateRequest(group, List.of(
+                    new DeleteShareGroupStateRequest.Topic(topic, List.of(
+                            new DeleteShareGroupStateRequest.Partition(index)))));
+        };
+    }
+
+    /// @param response to a [#request]; null if there was none
+    static StateAnswer answer(Response response) {
+        Stream<StateAnswer> rows = switch (response) {
+            case InitializeShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
+                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+            case WriteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
+                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+            case DeleteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
+                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+            case ReadShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
+                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0,
+                            new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, map(row.stateBatches(), b ->
+                                    StateBatch.of(b.firstOffset(), b.lastOffset(), b.deliveryState(),
+                                            b.deliveryCount())))));
+            case ReadShareGroupStateSummaryResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
+                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
+                            row.leaderEpoch(),
+                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of())));
+            case null, default -> Stream.empty();
+        };
+        try {
+            return rows.findFirst().orElse(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+        } catch (Malformed malformed) {
+            return StateAnswer.refusal(Errors.UNKNOWN_SERVER_ERROR,
+                    "The coordinator told of " + malformed.getMessage());
+        }
+    }
+
+    /// What another broker asks, in the order of the request.
+    ///
+    /// @throws Malformed if it names offsets or states that there cannot be
+    public static List<StateQuestion> questions(Request request) {
+        var all = new ArrayList<StateQuestion>();
+        switch (request) {
+            case InitializeShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
+                    all.add(new StateQuestion.Initialize(
+                            key(it.groupId(), topic.topicId(), row.partition()), row.stateEpoch(),
+                                    row.startOffset()))));
+            case ReadShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
+                    all.add(new StateQuestion.Read(key(it.groupId(), topic.topicId(), row.partition()),
+                            row.leaderEpoch()))));
+            case WriteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
+                    all.add(new StateQuestion.Write(
+                            key(it.groupId(), topic.topicId(), row.partition()), row.stateEpoch(), row.leaderEpoch(),
+                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(),
+                                    map(row.stateBatches(), b ->
+                                    StateBatch.of(b.firstOffset(), b.lastOffset(), b.deliveryState(),
+                                            b.deliveryCount())))))));
+            case ReadShareGroupStateSummaryRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
+                    all.add(new StateQuestion.Summarize(key(it.groupId(), topic.topicId(), row.partition())))));
+            case DeleteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
+                    all.add(new StateQuestion.Delete(key(it.groupId(), topic.topicId(), row.partition())))));
+            default -> throw new AssertionError(request.api());
+        }
+        return all;
+    }
+
+    /// @param answers one for each of the request's [#questions]
+    public static Response response(Request request, Iterator<StateAnswer> answers) {
+        return switch (request) {
+            case InitializeShareGroupStateRequest it -> new InitializeShareGroupStateResponse(map(it.topics(), topic ->
+                    new InitializeShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, a) ->
+                            new InitializeShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
+            case WriteShareGroupStateRequest it -> new WriteShareGroupStateResponse(map(it.topics(), topic ->
+                    new WriteShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, a) ->
+                            new WriteShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
+            case DeleteShareGroupStateRequest it -> new DeleteShareGroupStateResponse(map(it.topics(), topic ->
+                    new DeleteShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, a) ->
+                            new DeleteShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
+            case ReadShareGroupStateRequest it -> new ReadShareGroupStateResponse(map(it.topics(), topic ->
+                    new ReadShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, a) -> whole(row.partition(), a)))));
+            case ReadShareGroupStateSummaryRequest it -> new ReadShareGroupStateSummaryResponse(map(it.topics(),
+                    topic ->
+                    new ReadShareGroupStateSummaryResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, a) -> summary(row.partition(), a)))));
+            default -> throw new AssertionError(request.api());
+        };
+    }
+
+    private static ReadShareGroupStateResponse.Partition whole(int index, StateAnswer it) {
+        return new ReadShareGroupStateResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
+                it.progress().start(), map(it.progress().batches(), batch -> new ReadShareGroupStateResponse.StateBatch(
+                        batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries())));
+    }
+
+    private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it) {
+        return new ReadShareGroupStateSummaryResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
+                it.leaderEpoch(), it.progress().start(), it.progress().finished());
+    }
+
+    private static SharePartitionKey key(String group, Uuid topicId, int partition) {
+        return new SharePartitionKey(group, topicId, partition);
+    }
+
+    private static <Q, A> List<A> rows(List<Q> asked, Iterator<StateAnswer> answers,
+            BiFunction<Q, StateAnswer, A> row) {
+        return map(asked, each -> row.apply(each, answers.next()));
+    }
+
+    private static <T, U> List<U> map(List<T> all, Function<T, U> each) {
+        return all.stream().map(each).toList();
+    }
+}

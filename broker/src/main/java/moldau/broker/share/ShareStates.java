@@ -1,0 +1,106 @@
+package moldau.broker.share;
+
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.broker.coordinator.Brokers;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.coordinator.ShareCoordinators;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
+import moldau.state.cluster.TopicImage;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+
+/// The way from one loop to the share coordinator of any share partition, in this broker or another. Answers come
+/// on that loop, and never from within the question.
+public final class ShareStates implements Component {
+    /// Clients wait 30 seconds for what waits for this.
+    private static final long PATIENCE_MS = 20_000;
+    private static final long PAUSE_MS_MIN = 20;
+    private static final long PAUSE_MS_MAX = 1_000;
+
+    private final Shard shard;
+    private final Shards shards;
+    private final IntFunction<ShareCoordinators> coordinators;
+    private final Brokers brokers;
+    private final Task createTopic;
+    private boolean isStopped;
+
+    /// @param coordinators of the loop with that index
+    /// @param createTopic asks for `__share_group_state` to be made
+    public ShareStates(
+            Shard shard, Shards shards, IntFunction<ShareCoordinators> coordinators, Brokers brokers,
+                    Task createTopic) {
+        this.shard = shard;
+        this.shards = shards;
+        this.coordinators = coordinators;
+        this.brokers = brokers;
+        this.createTopic = createTopic;
+    }
+
+    /// Asks until there is an answer that asking again would not change, or patience is over.
+    public void ask(StateQuestion question, Consumer<StateAnswer> answer) {
+        ask(question, answer, shard.clock().nowMs() + PATIENCE_MS, PAUSE_MS_MIN);
+    }
+
+    private void ask(StateQuestion question, Consumer<StateAnswer> answer, long untilMs, long pauseMs) {
+        askOnce(question, it -> {
+            if (isStopped) return;
+            boolean mayPass = isUnavailable(it.error()) || it.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
+                    && shard.image().topic(question.key().topicId()) != null;
+            if (!mayPass || shard.clock().nowMs() + pauseMs >= untilMs) {
+                answer.accept(it);
+                return;
+            }
+            shard.loop().at(shard.clock().nowNanos() + pauseMs * 1_000_000, () -> {
+                if (!isStopped) ask(question, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
+            });
+        });
+    }
+
+    /// Whether an error says that no coordinator could be had.
+    public static boolean isUnavailable(short error) {
+        return error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.COORDINATOR_NOT_AVAILABLE
+                || error == Errors.NOT_COORDINATOR;
+    }
+
+    private void askOnce(StateQuestion question, Consumer<StateAnswer> answer) {
+        TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
+        if (topic == null) createTopic.run();
+        int leader = topic == null ? -1 : topic.partition(partitionOf(question, topic)).leader();
+        if (leader < 0 || brokers.isSelf(leader)) {
+            askHere(question, answer);
+            return;
+        }
+        brokers.ask(leader, ShareStateMessages.request(question), response -> {
+            StateAnswer it = ShareStateMessages.answer(response);
+            shard.loop().insist(() -> answer.accept(it));
+        });
+    }
+
+    /// Asks once, and only if the coordinator is in this broker.
+    public void askHere(StateQuestion question, Consumer<StateAnswer> answer) {
+        Consumer<StateAnswer> back = it -> shard.loop().insist(() -> answer.accept(it));
+        TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
+        if (topic == null) {
+            back.accept(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+            return;
+        }
+        int partition = partitionOf(question, topic);
+        Loop there = shards.of(topic.id(), partition).loop();
+        ShareLoop.on(there, () -> coordinators.apply(there.index()).ask(partition, question, back));
+    }
+
+    private static int partitionOf(StateQuestion question, TopicImage topic) {
+        return CoordinatorTopics.partitionOf(question.key().coordinatorKey(), topic.partitionCount());
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+}

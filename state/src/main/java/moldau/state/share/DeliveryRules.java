@@ -1,0 +1,20 @@
+package moldau.state.share;
+
+/// How the records of one share group are handed out: its own settings, else the broker's.
+///
+/// @param lockMs `share.record.lock.duration.ms`
+/// @param deliveriesMax `share.delivery.count.limit`
+/// @param locksMax `share.partition.max.record.locks`: how far beyond the first unfinished record others are given
+/// @param mayRenew `share.renew.acknowledge.enable`
+/// @param keepsDeadLetters whether what is given up goes to a topic
+public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, boolean keepsDeadLetters) {
+    /// How many records go out together that have come back `deliveries` times from a lot of `lotSize`. One of
+    /// them may be what kills workers, so from half the limit on they go in ever smaller pieces, and last alone.
+    ///
+    /// @return 0 while they are not suspected
+    long suspectsAtOnce(int deliveries, long lotSize) {
+        int suspectFrom = Math.max(2, Math.ceilDiv(deliveriesMax, 2));
+        if (deliveries < suspectFrom) return 0;
+        return deliveries + 1 >= deliveriesMax ? 1 : Math.max(1, lotSize >> (deliveries - suspectFrom + 1));
+    }
+}

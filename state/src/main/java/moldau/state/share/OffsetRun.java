@@ -1,0 +1,43 @@
+package moldau.state.share;
+
+/// Offsets in a row that have had one fate so far.
+final class OffsetRun {
+    final long first;
+    long last;
+    DeliveryState state;
+    int deliveries;
+    /// How many were first handed out together with these.
+    long lotSize;
+    /// Who has acquired them, and until when.
+    String owner;
+    long lockedUntilMs;
+
+    OffsetRun(long first, long last, DeliveryState state, int deliveries) {
+        this.first = first;
+        this.last = last;
+        this.state = state;
+        this.deliveries = deliveries;
+        this.lotSize = size();
+    }
+
+    long size() {
+        return last - first + 1;
+    }
+
+    /// Ends before `offset`.
+    ///
+    /// @return the rest
+    OffsetRun cut(long offset) {
+        assert first < offset && offset <= last : offset;
+        var rest = new OffsetRun(offset, last, state, deliveries);
+        rest.lotSize = lotSize;
+        rest.owner = owner;
+        rest.lockedUntilMs = lockedUntilMs;
+        last = offset - 1;
+        return rest;
+    }
+
+    StateBatch batch() {
+        return new StateBatch(first, last, state, deliveries);
+    }
+}

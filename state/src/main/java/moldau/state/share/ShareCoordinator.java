@@ -1,0 +1,216 @@
+package moldau.state.share;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.state.Decision;
+import moldau.state.Machine;
+import moldau.state.share.ShareStateRecord.Snapshot;
+import moldau.state.share.ShareStateRecord.Tombstone;
+import moldau.state.share.ShareStateRecord.Update;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+
+/// Remembers the progress of the share partitions that fall on one partition of `__share_group_state`.
+///
+/// That log is not compacted. Each share partition has a snapshot in it and updates behind that; new snapshots
+/// take their place now and then, so that the log can be cut at [#neededFrom].
+public final class ShareCoordinator implements Machine<ShareStateRecord> {
+    /// Of one sweep, so that they fit into a batch; the rest follows at once.
+    private static final int SWEPT_BATCHES_MAX = 10_000;
+    private static final int SWEPT_RECORDS_MAX = 500;
+
+    private final Pace pace;
+    private final PartitionCounts partitions;
+    private final Map<SharePartitionKey, Kept> kept = new TreeMap<>();
+    private long end;
+    /// The log's end at the last sweep: snapshots before it are old.
+    private long sweptEnd;
+    /// Behind the last record that made an earlier one useless.
+    private long changedEnd;
+    private long sweepMs = NEVER;
+    private long wallAheadMs;
+
+    /// @param updatesPerSnapshot `share.coordinator.snapshot.update.records.per.snapshot`
+    /// @param sweepMs `share.coordinator.cold.partition.snapshot.interval.ms`
+    public record Pace(int updatesPerSnapshot, int sweepMs) {}
+
+    /// The cluster's topics.
+    @FunctionalInterface
+    public interface PartitionCounts {
+        /// @return 0 if there is no such topic
+        int of(Uuid topicId);
+    }
+
+    /// @param now the snapshot with its `updates` folded in
+    /// @param offset of the snapshot
+    private record Kept(Snapshot now, long offset, int updates) {}
+
+    public ShareCoordinator(Pace pace, PartitionCounts partitions) {
+        this.pace = pace;
+        this.partitions = partitions;
+    }
+
+    /// The calendar as seen from the clock of timers.
+    public void calendar(long nowMs, long wallMs) {
+        wallAheadMs = wallMs - nowMs;
+    }
+
+    public Decision<ShareStateRecord, StateAnswer> ask(StateQuestion question, long nowMs) {
+        SharePartitionKey key = question.key();
+        if (key.group().isEmpty() || key.partition() < 0) {
+            return refuse(Errors.INVALID_REQUEST, "A share partition needs a group and a partition from 0 on.");
+        }
+        if (!(question instanceof StateQuestion.Delete) && key.partition() >= partitions.of(key.topicId())) {
+            return refuse(Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
+        }
+        Kept known = kept.get(key);
+        long wallMs = nowMs + wallAheadMs;
+        return switch (question) {
+            case StateQuestion.Initialize it -> initialize(it, known, wallMs);
+            case StateQuestion.Summarize _ -> Decision.answer(known == null ? StateAnswer.DONE : told(known.now));
+            case StateQuestion.Delete _ ->
+                    Decision.of(known == null ? List.of() : List.of(new Tombstone(key)), StateAnswer.DONE);
+            case StateQuestion.Read it -> read(it, known, wallMs);
+            case StateQuestion.Write it -> write(it, known, wallMs);
+        };
+    }
+
+    private Decision<ShareStateRecord, StateAnswer> initialize(StateQuestion.Initialize asked, Kept known, long wall) {
+        if (asked.stateEpoch() < 0 || asked.start() < ShareProgress.UNKNOWN) {
+            return refuse(Errors.INVALID_REQUEST, "Neither a state epoch nor a start offset can be negative.");
+        }
+        Snapshot before = known == null ? null : known.now;
+        if (before != null && asked.stateEpoch() < before.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
+        // A repetition must not make a group forget where it has begun meanwhile.
+        if (before != null && asked.stateEpoch() == before.stateEpoch() && asked.start() == ShareProgress.UNKNOWN) {
+            return Decision.answer(StateAnswer.DONE);
+        }
+        return Decision.of(List.of(new Snapshot(asked.key(), before == null ? 0 : before.snapshotEpoch() + 1,
+                asked.stateEpoch(), before == null ? 0 : before.leaderEpoch(),
+                ShareProgress.startingAt(asked.start()), wall, wall)), StateAnswer.DONE);
+    }
+
+    private Decision<ShareStateRecord, StateAnswer> read(StateQuestion.Read asked, Kept known, long wallMs) {
+        StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
+        if (refusal != null) return Decision.answer(refusal);
+        if (asked.leaderEpoch() == known.now.leaderEpoch()) return Decision.answer(told(known.now));
+        ShareProgress stored = known.now.progress();
+        var same = new ShareProgress(stored.start(), stored.finished(), List.of());
+        return Decision.of(List.of(change(known, asked.leaderEpoch(), same, wallMs)), told(known.now));
+    }
+
+    private Decision<ShareStateRecord, StateAnswer> write(StateQuestion.Write asked, Kept known, long wallMs) {
+        StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
+        if (refusal != null) return Decision.answer(refusal);
+        if (asked.stateEpoch() < 0) return refuse(Errors.INVALID_REQUEST, "A state epoch cannot be negative.");
+        if (asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
+        return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)), StateAnswer.DONE);
+    }
+
+    /// @return null if that leader may go on
+    private static StateAnswer checkLeader(Kept known, int leaderEpoch) {
+        if (leaderEpoch < 0) return StateAnswer.refusal(Errors.INVALID_REQUEST, "A leader epoch cannot be negative.");
+        if (known == null) {
+            return StateAnswer.refusal(Errors.INVALID_REQUEST,
+                    "The group has not begun with this partition: a member has to subscribe to its topic first.");
+        }
+        return leaderEpoch < known.now.leaderEpoch() ? StateAnswer.refusal(Errors.FENCED_LEADER_EPOCH, null) : null;
+    }
+
+    private ShareStateRecord change(Kept known, int leaderEpoch, ShareProgress change, long wallMs) {
+        Snapshot now = known.now;
+        return known.updates < pace.updatesPerSnapshot()
+                ? new Update(now.key(), now.snapshotEpoch(), leaderEpoch, change)
+                : successor(now, leaderEpoch, now.progress().with(change), wallMs);
+    }
+
+    private static Snapshot successor(Snapshot of, int leaderEpoch, ShareProgress progress, long wallMs) {
+        return new Snapshot(
+                of.key(), of.snapshotEpoch() + 1, of.stateEpoch(), leaderEpoch, progress, of.createdWallMs(), wallMs);
+    }
+
+    private static StateAnswer told(Snapshot now) {
+        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), now.leaderEpoch(), now.progress());
+    }
+
+    private static Decision<ShareStateRecord, StateAnswer> refuse(short error, String why) {
+        return Decision.answer(StateAnswer.refusal(error, why));
+    }
+
+    /// The first offset of the log that a replay needs.
+    public long neededFrom() {
+        long needed = end;
+        for (Kept each : kept.values()) needed = Math.min(needed, each.offset);
+        return needed;
+    }
+
+    @Override
+    public void apply(ShareStateRecord record, long offset) {
+        end = offset + 1;
+        Kept known = kept.get(record.key());
+        switch (record) {
+            case Snapshot it -> {
+                kept.put(it.key(), new Kept(folded(it, it.leaderEpoch(), ShareProgress.NONE), offset, 0));
+                if (known != null && !known.now.progress().equals(it.progress())) changedEnd = end;
+            }
+            case Update it -> {
+                // Where the log was cut there are updates without their snapshot; a later one has them all.
+                if (known == null) return;
+                kept.put(it.key(),
+                        new Kept(folded(known.now, it.leaderEpoch(), it.change()), known.offset, known.updates + 1));
+                changedEnd = end;
+            }
+            case Tombstone it -> {
+                kept.remove(it.key());
+                changedEnd = end;
+            }
+        }
+    }
+
+    private static Snapshot folded(Snapshot into, int leaderEpoch, ShareProgress change) {
+        return new Snapshot(into.key(), into.snapshotEpoch(), into.stateEpoch(),
+                Math.max(into.leaderEpoch(), leaderEpoch), into.progress().with(change),
+                into.createdWallMs(), into.writtenWallMs());
+    }
+
+    @Override
+    public void activate(long nowMs) {
+        sweptEnd = end;
+        sweepMs = nowMs + pace.sweepMs();
+    }
+
+    /// Forgets deleted topics, and renews the old snapshots that keep useless records in the log.
+    @Override
+    public Decision<ShareStateRecord, ?> tick(long nowMs) {
+        if (nowMs < sweepMs) return Decision.none();
+        sweepMs = nowMs + pace.sweepMs();
+        long oldBefore = Math.min(sweptEnd, changedEnd);
+        sweptEnd = end;
+        return sweep(oldBefore, nowMs + wallAheadMs);
+    }
+
+    private Decision<ShareStateRecord, Void> sweep(long oldBefore, long wallMs) {
+        var records = new ArrayList<ShareStateRecord>();
+        int batches = 0;
+        for (Kept each : kept.values()) {
+            Snapshot now = each.now;
+            if (partitions.of(now.key().topicId()) == 0) {
+                records.add(new Tombstone(now.key()));
+            } else if (each.offset < oldBefore) {
+                records.add(successor(now, now.leaderEpoch(), now.progress(), wallMs));
+                batches += now.progress().batches().size();
+            }
+            if (records.size() >= SWEPT_RECORDS_MAX || batches >= SWEPT_BATCHES_MAX) {
+                return Decision.first(records, () -> sweep(oldBefore, wallMs));
+            }
+        }
+        return Decision.later(records);
+    }
+
+    @Override
+    public long nextDeadlineMs() {
+        return sweepMs;
+    }
+}

@@ -1,0 +1,64 @@
+package moldau.state.share;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import moldau.base.fault.Malformed;
+
+/// Records in a row, `first` to `last` inclusive, that are in one state after as many deliveries.
+public record StateBatch(long first, long last, DeliveryState state, int deliveries) {
+    /// Of two claims about a record the later is the greater: no record returns from an end, nor counts back.
+    private static final Comparator<StateBatch> PROGRESS = Comparator
+            .<StateBatch, Boolean>comparing(batch -> batch.state.isFinished())
+            .thenComparing(batch -> batch.state == DeliveryState.ARCHIVING)
+            .thenComparingInt(StateBatch::deliveries)
+            .thenComparing(StateBatch::state);
+
+    /// @throws Malformed if these are no offsets
+    public StateBatch {
+        if (first < 0 || last < first || last == Long.MAX_VALUE || deliveries < 0) {
+            throw new Malformed("offsets " + first + " to " + last + " after " + deliveries + " deliveries");
+        }
+    }
+
+    /// As it is in messages and records.
+    public static StateBatch of(long first, long last, byte state, short deliveries) {
+        return new StateBatch(first, last, DeliveryState.of(state), deliveries);
+    }
+
+    public long size() {
+        return last - first + 1;
+    }
+
+    /// What claims add up to from `start` on, in whatever order they were made: ascending and without overlaps.
+    public static List<StateBatch> merged(List<StateBatch> claims, long start) {
+        var waiting = new ArrayList<>(claims);
+        waiting.sort(Comparator.comparingLong(StateBatch::first));
+        var open = new PriorityQueue<>(PROGRESS.reversed());
+        var merged = new ArrayList<StateBatch>();
+        long at = Math.max(0, start);
+        for (int next = 0; next < waiting.size() || !open.isEmpty(); ) {
+            if (open.isEmpty()) at = Math.max(at, waiting.get(next).first);
+            while (next < waiting.size() && waiting.get(next).first <= at) open.add(waiting.get(next++));
+            while (!open.isEmpty() && open.peek().last < at) open.poll();
+            if (open.isEmpty()) continue;
+            StateBatch winner = open.peek();
+            long last = next < waiting.size() ? Math.min(winner.last, waiting.get(next).first - 1) : winner.last;
+            append(merged, new StateBatch(at, last, winner.state, winner.deliveries));
+            at = last + 1;
+        }
+        return merged;
+    }
+
+    /// Adds `next` at the end, as a part of the batch before it if it continues that.
+    static void append(List<StateBatch> batches, StateBatch next) {
+        StateBatch before = batches.isEmpty() ? null : batches.getLast();
+        if (before != null && before.last + 1 == next.first
+                && before.state == next.state && before.deliveries == next.deliveries) {
+            batches.set(batches.size() - 1, new StateBatch(before.first, next.last, next.state, next.deliveries));
+        } else {
+            batches.add(next);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package moldau.trials.node;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import java.nio.file.Path;
+
+/// Share groups as Apache Kafka's own share consumer and admin client find them.
+@Timeout(120)
+class ShareGroupsTest {
+    @TempDir
+    static Path home;
+    private static LoneNode node;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() {
+        node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "3", "moldau.loops", "2",
+                "group.share.min.record.lock.duration.ms", "1000", "transaction.state.log.num.partitions", "1"));
+        admin = Admin.create(Map.of("bootstrap.servers", node.address()));
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        node.close();
+    }
+
+    @Test
+    void whatIsReleasedComesAgainAndWhatIsGivenUpBecomesADeadLetter() throws Exception {
+        create("jobs", 1, "share.delivery.count.limit=2", "errors.deadletterqueue.topic.name=dlq.jobs",
+                "errors.deadletterqueue.copy.record.enable=true");
+        admin.createTopics(List.of(new NewTopic("dlq.jobs", 1, (short) 1)
+                .configs(Map.of("errors.deadletterqueue.group.enable", "true")))).all().get();
+        send("jobs", "good", "bad", "stubborn");
+
+        try (var worker = worker("jobs")) {
+            List<ConsumerRecord<String, String>> first = take(worker);
+            assertEquals(List.of("good#1", "bad#1", "stubborn#1"), shown(first));
+            worker.acknowledge(first.get(0), AcknowledgeType.ACCEPT);
+            worker.acknowledge(first.get(1), AcknowledgeType.REJECT);
+            worker.acknowledge(first.get(2), AcknowledgeType.RELEASE);
+            List<ConsumerRecord<String, String>> second = take(worker);
+            assertEquals(List.of("stubborn#2"), shown(second));
+            worker.acknowledge(second.getFirst(), AcknowledgeType.RELEASE);
+            assertEquals(List.of(Optional.empty()), List.copyOf(worker.commitSync().values()));
+        }
+
+        var letters = new ArrayList<String>();
+        try (var reader = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", node.address(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 50),
+                new StringDeserializer(), new StringDeserializer())) {
+            reader.assign(List.of(new TopicPartition("dlq.jobs", 0)));
+            while (letters.size() < 2) {
+                for (var each : reader.poll(Duration.ofMillis(100))) {
+                    letters.add(each.value() + " " + header(each, "offset") + " " + header(each, "delivery.count"));
+                }
+            }
+        }
+        assertEquals(List.of("bad 1 1", "stubborn 2 2"), letters);
+        while (progress("jobs").startOffset() < 3) Thread.sleep(10);
+        assertEquals(Optional.of(0L), progress("jobs").lag());
+    }
+
+    @Test
+    void aLockThatRunsOutGivesTheRecordToAnother() throws Exception {
+        create("slow", 1, "share.record.lock.duration.ms=1000");
+        send("slow", "job");
+        try (var sleeper = worker("slow"); var other = worker("slow")) {
+            ConsumerRecord<String, String> held = take(sleeper).getFirst();
+            assertEquals(List.of("job#2"), shown(take(other)));
+            sleeper.acknowledge(held);
+            assertEquals("InvalidRecordStateException",
+                    sleeper.commitSync().values().iterator().next().orElseThrow().getClass().getSimpleName());
+        }
+    }
+
+    @Test
+    void readCommittedPassesOverWhatWasAborted() throws Exception {
+        create("bills", 1, "share.isolation.level=read_committed");
+        try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", node.address(), "transactional.id", "b"),
+                new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            for (String each : List.of("one", "aborted", "two")) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("bills", each)).get();
+                if (each.equals("aborted")) producer.abortTransaction();
+                else producer.commitTransaction();
+            }
+        }
+        var seen = new ArrayList<String>();
+        try (var worker = worker("bills")) {
+            while (seen.size() < 2) {
+                List<ConsumerRecord<String, String>> some = take(worker);
+                some.forEach(worker::acknowledge);
+                seen.addAll(shown(some));
+            }
+            while (progress("bills").startOffset() < 6) worker.poll(Duration.ofMillis(50));
+        }
+        assertEquals(List.of("one#1", "two#1"), seen);
+    }
+
+    @Test
+    void anEmptyGroupCanBeMovedAndDeleted() throws Exception {
+        create("mail", 3);
+        send("mail", "a", "b", "c");
+        var first = new TopicPartition("mail", 0);
+        try (var worker = worker("mail")) {
+            take(worker).forEach(worker::acknowledge);
+            worker.commitSync();
+            var group = admin.describeShareGroups(List.of("mail")).all().get().get("mail");
+            assertEquals(3, group.members().iterator().next().assignment().topicPartitions().size());
+            assertInstanceOf(GroupNotEmptyException.class, assertThrows(ExecutionException.class,
+                    () -> admin.deleteShareGroups(List.of("mail")).all().get()).getCause());
+        }
+        admin.alterShareGroupOffsets("mail", Map.of(first, 2L)).all().get();
+        assertEquals(Optional.of(1L), progress("mail").lag());
+        try (var worker = worker("mail")) {
+            assertEquals(List.of("c#1"), shown(take(worker)));
+        }
+        admin.deleteShareGroups(List.of("mail")).all().get();
+        assertTrue(admin.listGroups().all().get().stream().noneMatch(group -> group.groupId().equals("mail")));
+        try (var worker = worker("mail")) {
+            assertEquals(List.of("a#1", "b#1", "c#1"), shown(take(worker)));
+        }
+        admin.deleteShareGroupOffsets("mail", Set.of("mail")).all().get();
+        assertNull(progress("mail"));
+    }
+
+    /// A topic, and a group of the same name that begins at its first record.
+    private static void create(String name, int partitions, String... settings) throws Exception {
+        var changes = Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
+                .map(text -> text.split("="))
+                .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET)).toList();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes)).all().get();
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
+    }
+
+    private static void send(String topic, String... values) {
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.address()), new StringSerializer(), new StringSerializer())) {
+            for (String each : values) producer.send(new ProducerRecord<>(topic, 0, null, each));
+        }
+    }
+
+    private static KafkaShareConsumer<String, String> worker(String name) {
+        var worker = new KafkaShareConsumer<>(Map.of("bootstrap.servers", node.address(), "group.id", name,
+                "share.acknowledgement.mode", "explicit", "fetch.max.wait.ms", 50),
+                new StringDeserializer(), new StringDeserializer());
+        worker.subscribe(List.of(name));
+        return worker;
+    }
+
+    private static List<ConsumerRecord<String, String>> take(KafkaShareConsumer<String, String> worker) {
+        var taken = new ArrayList<ConsumerRecord<String, String>>();
+        while (taken.isEmpty()) worker.poll(Duration.ofSeconds(10)).forEach(taken::add);
+        return taken;
+    }
+
+    private static List<String> shown(List<ConsumerRecord<String, String>> records) {
+        return records.stream().map(each -> each.value() + "#" + each.deliveryCount().orElseThrow()).toList();
+    }
+
+    private static String header(ConsumerRecord<String, String> letter, String name) {
+        return new String(letter.headers().lastHeader("__dlq.errors." + name).value(), StandardCharsets.UTF_8);
+    }
+
+    private static SharePartitionOffsetInfo progress(String name) throws Exception {
+        return admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(name).get().get(new TopicPartition(name, 0));
+    }
+}
