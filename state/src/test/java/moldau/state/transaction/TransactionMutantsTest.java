@@ -4,14 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
+import moldau.state.Mutant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,73 +44,12 @@ final class TransactionMutantsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void everyOldFaultIsFound(String fault, String file, String right, String wrong) throws Exception {
-        String source = Files.readString(sources().resolve("moldau/state/transaction/" + file + ".java"));
-        assertEquals(2, source.split(Pattern.quote(right), -1).length, "not once in " + file);
-        compile(file, source.replace(right, wrong));
-
-        assertNotEquals(-1L, new Mutated(dir).firstBroken(), fault);
+        assertNotEquals(-1L, new Mutant(TransactionSimulationTest.class, dir).with(file, right, wrong)
+                .firstBroken(SEEDS), fault);
     }
 
     @Test
     void nothingIsFoundWithoutAFault() throws Exception {
-        assertEquals(-1L, new Mutated(dir).firstBroken());
-    }
-
-    private static Path sources() {
-        Path here = Path.of("src/main/java");
-        return Files.exists(here.resolve("moldau/state")) ? here : Path.of("state").resolve(here);
-    }
-
-    private void compile(String file, String source) throws IOException {
-        Path changed = Files.writeString(dir.resolve(file + ".java"), source);
-        var compiler = ToolProvider.getSystemJavaCompiler();
-        var said = new StringWriter();
-        try (var files = compiler.getStandardFileManager(null, null, null)) {
-            boolean done = compiler.getTask(said, files, null,
-                    List.of("-proc:none", "-d", dir.toString(), "-cp", System.getProperty("java.class.path")),
-                    null, files.getJavaFileObjects(changed)).call();
-            assertTrue(done, said::toString);
-        }
-    }
-
-    /// The classes of this package once more, changed ones from a folder.
-    private static final class Mutated extends ClassLoader {
-        private static final String PACKAGE = TransactionMutantsTest.class.getPackageName() + ".";
-
-        private final Path changed;
-
-        Mutated(Path changed) {
-            super(TransactionMutantsTest.class.getClassLoader());
-            this.changed = changed;
-            setDefaultAssertionStatus(true);
-        }
-
-        long firstBroken() throws ReflectiveOperationException {
-            var simulation = loadClass(TransactionSimulationTest.class.getName())
-                    .getDeclaredMethod("firstBroken", int.class);
-            simulation.setAccessible(true);
-            return (long) simulation.invoke(null, SEEDS);
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith(PACKAGE)) return super.loadClass(name, resolve);
-            synchronized (getClassLoadingLock(name)) {
-                Class<?> known = findLoadedClass(name);
-                return known != null ? known : define(name);
-            }
-        }
-
-        private Class<?> define(String name) throws ClassNotFoundException {
-            String file = name.replace('.', '/') + ".class";
-            try (InputStream in = Files.exists(changed.resolve(file))
-                    ? Files.newInputStream(changed.resolve(file)) : getParent().getResourceAsStream(file)) {
-                if (in == null) throw new ClassNotFoundException(name);
-                byte[] bytes = in.readAllBytes();
-                return defineClass(name, bytes, 0, bytes.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
+        assertEquals(-1L, new Mutant(TransactionSimulationTest.class, dir).firstBroken(SEEDS));
     }
 }

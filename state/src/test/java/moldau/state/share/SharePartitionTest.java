@@ -1,0 +1,78 @@
+package moldau.state.share;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Collectors;
+import moldau.wire.Uuid;
+import moldau.wire.WireWriter;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import java.util.HexFormat;
+
+/// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
+final class SharePartitionTest {
+    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false);
+
+    private final SharePartition partition = new SharePartition(ShareProgress.startingAt(0));
+
+    @Test
+    void aBatchIsTakenWholeUnlessTheNumberIsALimit() {
+        assertEquals("0-9#1", take(7, false, 5));
+        assertEquals("10-16#1", take(7, true, 5));
+        assertEquals("17-19#1", take(1, false, 5));
+    }
+
+    @Test
+    void behindAnUnfinishedRecordOnlySoManyAreGiven() {
+        assertEquals("0-119#1", take(500, false, 60));
+        say(1, 119, Acknowledgement.Kind.ACCEPT);
+        assertEquals("", take(500, false, 60));
+        say(0, 0, Acknowledgement.Kind.ACCEPT);
+        assertEquals("120-239#1", take(500, false, 60));
+    }
+
+    @Test
+    void recordsThatKeepComingBackGoInSmallerPiecesAndLastAlone() {
+        for (String expected : List.of("0-99#1", "0-99#2", "0-99#3", "0-49#4", "0-0#5", "1-1#5")) {
+            assertEquals(expected, take(500, false, 100));
+            partition.releaseAll("m", RULES);
+        }
+        assertEquals(2, partition.start());
+    }
+
+    @Test
+    void anUpdateHasKafkasBytes() {
+        String value = "0000" + "0000000000000000" + "0000000000000000"
+                + "02" + "0000000000000000" + "0000000000000007" + "02" + "0001" + "00" + "01000400000008";
+        String key = "0001" + "00026732" + "00000000000000000000000000000002" + "00000000";
+        var update = new ShareStateRecord.Update(new SharePartitionKey("g2", Uuid.TWO, 0), 0, 0,
+                new ShareProgress(0, 8, List.of(new StateBatch(0, 7, DeliveryState.ACKNOWLEDGED, 1))));
+
+        assertEquals(update, ShareStateRecord.read(bytes(key), bytes(value)));
+        var out = new WireWriter().begin();
+        update.writeKey(out);
+        update.writeValue(out);
+        assertEquals(key + value, HexFormat.of().formatHex(out.toBytes()));
+        assertEquals(ShareProgress.startingAt(8), ShareProgress.NONE.with(update.change()));
+    }
+
+    private static ByteBuffer bytes(String hex) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+    }
+
+    /// From a log without end whose batches have `batchSize` records.
+    private String take(int recordsMax, boolean isExact, int batchSize) {
+        var acquisition = new Acquisition(partition, RULES, new Acquisition.Demand("m", recordsMax, isExact, 500), 0);
+        for (long next = acquisition.nextOffset(); next != SharePartition.NOTHING; next = acquisition.nextOffset()) {
+            long first = next - next % batchSize;
+            acquisition.offer(first, first + batchSize - 1);
+        }
+        return acquisition.acquired().stream().map(it -> it.first() + "-" + it.last() + "#" + it.deliveries())
+                .collect(Collectors.joining(" "));
+    }
+
+    private void say(long first, long last, Acknowledgement.Kind kind) {
+        assertNull(partition.acknowledge("m", List.of(new Acknowledgement(first, last, kind)), RULES, 0));
+    }
+}

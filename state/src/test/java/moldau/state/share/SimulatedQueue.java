@@ -1,0 +1,218 @@
+package moldau.state.share;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import moldau.wire.Uuid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import moldau.state.share.Acknowledgement.Kind;
+
+/// One partition worked off by members that accept, reject, release, renew, dawdle and die, while leaders come and
+/// go and old ones do not know it. It checks what a queue promises:
+///
+/// - nobody is given a record that another holds, one that is no record, or one beyond its delivery limit;
+/// - only who holds a record can say anything of it;
+/// - a record whose acceptance was confirmed is not delivered again;
+/// - in the end each record was accepted or has a dead letter, and the stored start is the log's end.
+final class SimulatedQueue {
+    private static final DeliveryRules RULES = new DeliveryRules(1_000, 4, 20, true, true);
+    private static final int MEMBERS = 4;
+
+    private final SplittableRandom random;
+    private final SimulatedStates states;
+    private final SharePartitionKey key;
+    /// First and last offsets; markers are not among `jobs`, and neither is what was compacted away.
+    private final TreeMap<Long, Long> batches = new TreeMap<>();
+    private final Set<Long> jobs = new TreeSet<>();
+    private final Set<Long> done = new HashSet<>();
+    /// Offsets, and the epoch of the leader that confirmed them.
+    private final Map<Long, Integer> confirmed = new HashMap<>();
+    private final List<Held> held = new ArrayList<>();
+    private Leader leader;
+    private Leader deposed;
+    private long end;
+    private long nowMs;
+
+    private record Held(String member, Leader from, StateBatch records) {}
+
+    private record Lock(String member, long untilMs) {}
+
+    SimulatedQueue(SplittableRandom random, SimulatedStates states, int partition) {
+        this.random = random;
+        this.states = states;
+        this.key = new SharePartitionKey("g", Uuid.TWO, partition);
+        initialize();
+    }
+
+    private void initialize() {
+        states.ask(new StateQuestion.Initialize(key, 2, ShareProgress.UNKNOWN), answer -> {
+            if (answer.isRefusal()) initialize();
+            else leader = new Leader(0);
+        });
+    }
+
+    boolean isFinished() {
+        return states.stored(key).lag(end) == 0;
+    }
+
+    void checkFinished() {
+        assertEquals(end, states.stored(key).start());
+        for (long each : jobs) assertTrue(done.contains(each), "offset " + each + " is lost");
+    }
+
+    void step(long now) {
+        nowMs = now;
+        if (leader == null) return;
+        boolean isCalm = states.isHealthy;
+        if (!isCalm && leader.machine != null && random.nextInt(8) == 0) produce();
+        if (!isCalm && random.nextInt(90) == 0) {
+            deposed = leader;
+            leader = new Leader(leader.epoch + 1);
+        }
+        if (leader.hasEnded) leader = new Leader(leader.epoch);
+        Leader asked = !isCalm && deposed != null && random.nextInt(4) == 0 ? deposed : leader;
+        String member = "m" + random.nextInt(MEMBERS);
+        if (asked.serves()) asked.step(member, isCalm);
+        if (!held.isEmpty() && random.nextInt(3) > 0) answer(held.remove(random.nextInt(held.size())), isCalm);
+    }
+
+    private void produce() {
+        if (random.nextInt(6) == 0) end += random.nextInt(30);
+        boolean isMarker = random.nextInt(6) == 0;
+        long first = end;
+        end += isMarker ? 1 : 1 + random.nextInt(9);
+        batches.put(first, end - 1);
+        for (long each = first; !isMarker && each < end; each++) jobs.add(each);
+    }
+
+    private void answer(Held some, boolean isCalm) {
+        if (!some.from.serves() || !isCalm && random.nextInt(10) == 0) return;
+        StateBatch all = some.records;
+        long last = random.nextLong(all.first(), all.last() + 1);
+        if (last < all.last()) held.add(new Held(some.member, some.from, part(all, last + 1, all.last())));
+        Kind kind = isCalm ? Kind.ACCEPT : Kind.values()[1 + random.nextInt(4)];
+        if (kind == Kind.RENEW) held.add(new Held(some.member, some.from, part(all, all.first(), last)));
+        some.from.acknowledge(some.member, new Acknowledgement(all.first(), last, kind));
+    }
+
+    private static StateBatch part(StateBatch of, long first, long last) {
+        return new StateBatch(first, last, of.state(), of.deliveries());
+    }
+
+    /// Hosts a share partition as a broker does.
+    private final class Leader {
+        final int epoch;
+        final Map<Long, Lock> locks = new HashMap<>();
+        List<Long> accepted = new ArrayList<>();
+        SharePartition machine;
+        boolean isWriting;
+        boolean hasEnded;
+
+        Leader(int epoch) {
+            this.epoch = epoch;
+            states.ask(new StateQuestion.Read(key, epoch), stored -> {
+                hasEnded = stored.isRefusal();
+                if (hasEnded) return;
+                if (stored.progress().start() >= 0) {
+                    machine = new SharePartition(stored.progress());
+                    return;
+                }
+                // The group begins at the latest offset.
+                ShareProgress first = ShareProgress.startingAt(end);
+                states.ask(new StateQuestion.Write(key, 2, epoch, first), written -> {
+                    hasEnded = written.isRefusal();
+                    if (!hasEnded) machine = new SharePartition(first);
+                });
+            });
+        }
+
+        boolean serves() {
+            return machine != null && !hasEnded;
+        }
+
+        void step(String member, boolean isCalm) {
+            if (machine.nextDeadlineMs() <= nowMs) machine.expire(RULES, nowMs);
+            locks.values().removeIf(lock -> lock.untilMs <= nowMs);
+            if (!isCalm && random.nextInt(25) == 0) {
+                machine.releaseAll(member, RULES);
+                locks.values().removeIf(lock -> lock.member.equals(member));
+            } else if (random.nextInt(3) == 0) {
+                fetch(member);
+            }
+            flush();
+        }
+
+        private void fetch(String member) {
+            var demand = new Acquisition.Demand(member, 1 + random.nextInt(12), random.nextBoolean(), 6);
+            var acquisition = new Acquisition(machine, RULES, demand, nowMs);
+            for (var batch : batches.entrySet()) {
+                long next = acquisition.nextOffset();
+                if (next == SharePartition.NOTHING) break;
+                if (batch.getValue() < next) continue;
+                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), batch.getValue());
+                else acquisition.pass(batch.getValue());
+            }
+            assertTrue(!demand.isExact() || acquisition.count() <= demand.recordsMax(), "more than was asked for");
+            for (StateBatch each : acquisition.acquired()) {
+                assertTrue(each.deliveries() <= RULES.deliveriesMax(), "too often: " + each);
+                for (long at = each.first(); at <= each.last(); at++) {
+                    assertTrue(jobs.contains(at), "no record at " + at);
+                    assertTrue(confirmed.getOrDefault(at, Integer.MAX_VALUE) > epoch, "again after its end: " + at);
+                    assertNull(locks.put(at, new Lock(member, nowMs + RULES.lockMs())), "held by two: " + at);
+                }
+                held.add(new Held(member, this, each));
+            }
+        }
+
+        void acknowledge(String member, Acknowledgement said) {
+            machine.expire(RULES, nowMs);
+            locks.values().removeIf(lock -> lock.untilMs <= nowMs);
+            long first = Math.max(said.first(), machine.start());
+            boolean holds = LongStream.rangeClosed(said.kind() == Kind.RENEW ? said.first() : first, said.last())
+                    .allMatch(at -> locks.containsKey(at) && locks.get(at).member.equals(member));
+            assertEquals(holds, machine.acknowledge(member, List.of(said), RULES, nowMs) == null, said.toString());
+            for (long at = first; holds && at <= said.last(); at++) {
+                locks.remove(at);
+                if (said.kind() == Kind.RENEW) locks.put(at, new Lock(member, nowMs + RULES.lockMs()));
+                if (said.kind() == Kind.ACCEPT) accepted.add(at);
+            }
+            done.addAll(accepted);
+            flush();
+        }
+
+        private void flush() {
+            if (isWriting || hasEnded) return;
+            if (!machine.hasChanged()) {
+                StateBatch dead = machine.nextDeadLetters(3);
+                if (dead == null) return;
+                LongStream.rangeClosed(dead.first(), dead.last()).forEach(done::add);
+                machine.archived(dead.first(), dead.last());
+            }
+            isWriting = true;
+            List<Long> waiting = accepted;
+            accepted = new ArrayList<>();
+            write(new StateQuestion.Write(key, 2, epoch, machine.takeChange()), waiting);
+        }
+
+        private void write(StateQuestion.Write question, List<Long> waiting) {
+            states.ask(question, written -> {
+                if (written.isRefusal() && random.nextInt(4) > 0) {
+                    write(question, waiting);
+                    return;
+                }
+                isWriting = false;
+                hasEnded = written.isRefusal();
+                if (!hasEnded) for (long each : waiting) confirmed.merge(each, epoch, Math::min);
+            });
+        }
+    }
+}
