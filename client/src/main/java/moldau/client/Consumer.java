@@ -303,6 +303,11 @@ public final class Consumer implements AutoCloseable {
         return new Admin(links);
     }
 
+    /// What the consumer knows of brokers and topics.
+    public Leaders leaders() {
+        return leaders;
+    }
+
     /// The partitions of a topic, in order. Blocks.
     ///
     /// @throws Refused with UNKNOWN_TOPIC_OR_PARTITION if there is no such topic

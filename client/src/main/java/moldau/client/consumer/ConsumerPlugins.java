@@ -3,6 +3,9 @@ package moldau.client.consumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import moldau.client.common.ClusterResource;
+import moldau.client.common.ClusterResourceListener;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
@@ -22,6 +25,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
     final Interceptors<K, V> interceptors;
     final List<ConsumerPartitionAssignor> assignors;
     private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<ClusterResourceListener> listeners = new ArrayList<>();
 
     /// @param keys null for that of `key.deserializer`
     /// @param values null for that of `value.deserializer`
@@ -37,6 +41,9 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
             interceptors = interceptors(given);
             assignors = BuiltIn.distinct(
                     given.all(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, ConsumerPartitionAssignor.class));
+            for (Object each : Stream.concat(registry.metrics().reporters().stream(), opened.stream()).toList()) {
+                if (each instanceof ClusterResourceListener listener) listeners.add(listener);
+            }
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -66,6 +73,17 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
         opened.addAll(all);
         for (var each : all) registry.monitor(each, setting);
         return new Interceptors<>(all);
+    }
+
+    /// On the loop, which no plug-in may end by failing.
+    void tellCluster(String clusterId) {
+        for (ClusterResourceListener each : listeners) {
+            try {
+                each.onUpdate(new ClusterResource(clusterId));
+            } catch (RuntimeException | LinkageError | AssertionError e) {
+                LOG.warn("{} failed when it heard of cluster {}", each.getClass().getName(), clusterId, e);
+            }
+        }
     }
 
     @Override

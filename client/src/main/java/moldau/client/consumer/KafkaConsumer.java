@@ -22,8 +22,10 @@ import moldau.client.common.config.ConfigException;
 import moldau.client.common.errors.InvalidConfigurationException;
 import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.serialization.Deserializer;
+import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
+import moldau.client.engine.metrics.TelemetryPush;
 
 /// Reads records whose keys and values are objects: of partitions it was told ([#assign]), or as a member of a
 /// group ([#subscribe]). For one thread, except for [#wakeup]. Below it is [moldau.client.Consumer], which
@@ -41,6 +43,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private final moldau.client.Consumer engine;
     private final ConsumerPlugins<K, V> plugins;
     private final ConsumerMetrics metrics;
+    private final TelemetryPush telemetry;
     private final String groupId;
     private final Duration timeout;
     private final Patience patience = new Patience();
@@ -90,6 +93,9 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         this.committing = new Committing(engine, patience, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
         this.questions = new Questions(engine.admin(), patience, given);
+        this.telemetry = new TelemetryPush(engine.admin().links(), engine.leaders()::endpoints, plugins.registry,
+                given.get(ConnectionSettings.ENABLE_METRICS_PUSH));
+        engine.leaders().onCluster(plugins::tellCluster);
         engine.onCommitted(plugins.interceptors::committed);
         engine.beforeEachWait(patience::check);
     }
@@ -320,10 +326,13 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         });
     }
 
-    /// @throws IllegalStateException always: this client sends no telemetry
+    /// The id under which brokers know this consumer's metrics.
+    ///
+    /// @return null if the brokers take no metrics, or none has answered in time
+    /// @throws IllegalStateException if `enable.metrics.push` is false
     @Override
     public Uuid clientInstanceId(Duration timeout) {
-        throw new IllegalStateException("This client sends no telemetry, so it has no instance id.");
+        return telemetry.instanceId(timeout);
     }
 
     /// A live view, which any thread may read.
@@ -332,13 +341,15 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         return plugins.registry.view();
     }
 
-    /// Does nothing, as Kafka's consumer without `enable.metrics.push`: this client sends no telemetry.
     @Override
-    public void registerMetricForSubscription(KafkaMetric metric) {}
+    public void registerMetricForSubscription(KafkaMetric metric) {
+        telemetry.add(metric);
+    }
 
-    /// As above.
     @Override
-    public void unregisterMetricFromSubscription(KafkaMetric metric) {}
+    public void unregisterMetricFromSubscription(KafkaMetric metric) {
+        telemetry.remove(metric);
+    }
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic) {
@@ -474,6 +485,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(() -> {
             // A listener or a callback may call this again from within.
             if (!patience.stopWaking()) return;
+            telemetry.close();
             try {
                 engine.close(limited, option.groupMembershipOperation());
             } finally {

@@ -321,7 +321,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
 
     private void mustBeAssigned(TopicPartition partition) {
         if (assigned.contains(partition)) return;
-        throw new IllegalStateException(partition + " is not assigned to this consumer");
+        throw new IllegalStateException(partition + " is not assigned: the test has to assign or rebalance first.");
     }
 
     @Override

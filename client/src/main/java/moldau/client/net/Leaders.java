@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
@@ -27,6 +28,7 @@ public final class Leaders {
     private long heardMs;
     private boolean isUnheard;
     private volatile List<MetadataResponse.Broker> brokers = List.of();
+    private volatile Consumer<String> clusterListener = _ -> { };
     private volatile double drawnMs = Double.NaN;
 
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
@@ -62,6 +64,11 @@ public final class Leaders {
     /// For how long nobody has told of the cluster; NaN if nobody ever has.
     public double ageMs() {
         return links.nowMs() - drawnMs;
+    }
+
+    /// @param listener hears the cluster's id with each answer, on the loop, before the answer is in the picture
+    public void onCluster(Consumer<String> listener) {
+        clusterListener = listener;
     }
 
     /// Null if the broker names none, or is not known.
@@ -145,6 +152,7 @@ public final class Leaders {
             picture = picture.withoutBrokers();
             return;
         }
+        clusterListener.accept(answer.clusterId());
         // Another is asked next: this one may be cut off from those who know.
         if (picture.isNewerThan(answer)) behind++;
         picture = picture.after(answer);

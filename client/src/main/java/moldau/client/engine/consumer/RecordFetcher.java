@@ -136,7 +136,7 @@ public final class RecordFetcher {
     public ReadPosition reading(TopicPartition partition) {
         ReadPosition reading = readings.get(partition);
         if (reading != null) return reading;
-        throw new IllegalStateException(partition + " is not assigned to this consumer");
+        throw new IllegalStateException(partition + " is not assigned: see assignment() for what is read");
     }
 
     /// Has all partitions for which nobody has said where to begin do so where `auto.offset.reset` says.
