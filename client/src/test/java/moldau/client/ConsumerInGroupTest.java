@@ -3,7 +3,6 @@ package moldau.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static moldau.client.ScriptedGroup.PARTITION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
@@ -98,6 +98,11 @@ class ConsumerInGroupTest {
                 offset + (why == null ? "" : " " + (why instanceof Refused no ? no.codeName() : "unanswered"))));
     }
 
+    private List<Integer> generationsOfCommits() {
+        return ScriptedGroup.heard(group.first, OffsetCommitRequest.class).stream()
+                .map(OffsetCommitRequest::generationIdOrMemberEpoch).toList();
+    }
+
     private static int heartbeats(ScriptedBroker broker) {
         return ScriptedGroup.heard(broker, HeartbeatRequest.class).size()
                 + ScriptedGroup.heard(broker, ConsumerGroupHeartbeatRequest.class).size();
@@ -149,9 +154,7 @@ class ConsumerInGroupTest {
         assertEquals(List.of(), ScriptedGroup.heard(group.first, OffsetCommitRequest.class));
 
         pollUntil(() -> !group.taken.isEmpty());
-        for (var each : ScriptedGroup.heard(group.first, OffsetCommitRequest.class)) {
-            assertEquals(2, each.generationIdOrMemberEpoch());
-        }
+        assertEquals(List.of(2), generationsOfCommits());
     }
 
     @ParameterizedTest
@@ -167,6 +170,17 @@ class ConsumerInGroupTest {
         assertEquals(List.of(), ScriptedGroup.heard(group.first, OffsetCommitRequest.class));
     }
 
+    @Test
+    void aStaticMemberWhosePlaceAnotherHasTakenIsToldAndLosesItsPartitions() {
+        readAll("consumer", "group.instance.id", "one");
+        group.heartbeatErrors.add(Errors.FENCED_INSTANCE_ID);
+
+        assertEquals(Errors.FENCED_INSTANCE_ID, assertThrows(Refused.class, () -> pollFor(10)).code());
+        poll();
+
+        assertEquals(List.of("assigned [t-0]", "lost [t-0]"), heard);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aCommitThatWaitedDoesNotPassForOneOfALaterMembership(String protocol) {
@@ -177,9 +191,7 @@ class ConsumerInGroupTest {
         group.coordinator = 1;
         pollUntil(() -> !told.isEmpty() && consumer.generation() == 2);
 
-        for (var each : ScriptedGroup.heard(group.first, OffsetCommitRequest.class)) {
-            assertEquals(1, each.generationIdOrMemberEpoch());
-        }
+        assertEquals(Set.of(1), Set.copyOf(generationsOfCommits()));
     }
 
     @ParameterizedTest
@@ -237,8 +249,7 @@ class ConsumerInGroupTest {
         pollFor(1);
 
         assertEquals(List.of("3"), told);
-        assertEquals(List.of(1, 2), ScriptedGroup.heard(group.first, OffsetCommitRequest.class).stream()
-                .map(OffsetCommitRequest::generationIdOrMemberEpoch).toList());
+        assertEquals(List.of(1, 2), generationsOfCommits());
     }
 
     @ParameterizedTest
@@ -326,7 +337,7 @@ class ConsumerInGroupTest {
 
         pollFor(5);
 
-        assertFalse(heard.size() > 1, heard.toString());
+        assertEquals(List.of("assigned [t-0]"), heard);
     }
 
     @ParameterizedTest

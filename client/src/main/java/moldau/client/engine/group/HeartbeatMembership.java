@@ -159,11 +159,10 @@ final class HeartbeatMembership {
         short error = answer.errorCode();
         if (error != Errors.NONE) {
             failed(request, nowMs);
-            if (error != Errors.UNKNOWN_MEMBER_ID && error != Errors.FENCED_MEMBER_EPOCH) {
-                return Errors.retriable(error) ? Outcome.NOTHING : Outcome.FAIL;
-            }
-            out(State.EXPELLED);
-            return Outcome.LOSE;
+            boolean mayJoinAgain = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH;
+            if (mayJoinAgain || error == Errors.FENCED_INSTANCE_ID) out(State.EXPELLED);
+            if (mayJoinAgain) return Outcome.LOSE;
+            return Errors.retriable(error) ? Outcome.NOTHING : Outcome.FAIL;
         }
         unanswered = null;
         state = State.IN;
