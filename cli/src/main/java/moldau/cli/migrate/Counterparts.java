@@ -14,7 +14,10 @@ final class Counterparts {
             "moldau.client.admin", "moldau.client.consumer", "moldau.client.producer", "moldau.client.common",
             "moldau.client.common.config", "moldau.client.common.errors", "moldau.client.common.header",
             "moldau.client.common.header.internals", "moldau.client.common.record",
-            "moldau.client.common.serialization", "moldau.client.common.utils",
+            "moldau.client.common.serialization", "moldau.client.common.utils", "moldau.client.common.acl",
+            "moldau.client.common.resource", "moldau.client.common.quota", "moldau.client.common.metrics",
+            "moldau.client.common.metrics.stats", "moldau.client.common.config.types",
+            "moldau.client.common.config.provider", "moldau.client.common.security.auth",
             "moldau.streams", "moldau.streams.errors", "moldau.streams.kstream", "moldau.streams.processor",
             "moldau.streams.processor.api", "moldau.streams.query", "moldau.streams.state", "moldau.streams.test");
     private static final String PARTITION = "org.apache.kafka.common.TopicPartition";

@@ -29,6 +29,7 @@ public final class MigrateCommand {
     private final Terminal terminal;
     private final boolean isDryRun;
     private final List<String> left = new ArrayList<>();
+    private final List<String> foreign = new ArrayList<>();
     private final List<Path> builds = new ArrayList<>();
     private int files;
     private int names;
@@ -89,7 +90,11 @@ public final class MigrateCommand {
         if (ENDINGS.stream().noneMatch(name::endsWith)) return;
         byte[] bytes = Files.readAllBytes(file);
         Charset charset = charset(bytes);
-        Rewritten rewritten = Rewritten.of(new String(bytes, charset));
+        String source = new String(bytes, charset);
+        for (Rewritten.Left each : KafkaLibraries.in(source)) {
+            foreign.add(Printable.escape(file + ":" + each.line() + ": " + each.name()));
+        }
+        Rewritten rewritten = Rewritten.of(source);
         for (Rewritten.Left each : rewritten.left()) {
             left.add(Printable.escape(file + ":" + each.line() + ": " + each.name()));
         }
@@ -119,6 +124,12 @@ public final class MigrateCommand {
             terminal.out().println("Without a counterpart, and as they were:");
             for (String each : left) terminal.out().println("  " + each);
         }
+        if (!foreign.isEmpty()) {
+            terminal.out().println();
+            terminal.out().println("Of libraries that implement Apache's interfaces, and so do not fit these imports.");
+            terminal.out().println("Keep Apache's imports, and exchange the dependency for moldau-kafka-clients:");
+            for (String each : foreign) terminal.out().println("  " + each);
+        }
         if (!builds.isEmpty()) {
             terminal.out().println();
             terminal.out().println("Dependencies are yours to change. In place of kafka-clients, kafka-streams and");
@@ -126,7 +137,7 @@ public final class MigrateCommand {
             terminal.out().println("of dev.moldau, in");
             for (Path each : builds) terminal.out().println("  " + Printable.escape(each.toString()));
         }
-        return left.isEmpty() ? Exit.OK : Exit.FAILED;
+        return left.isEmpty() && foreign.isEmpty() ? Exit.OK : Exit.FAILED;
     }
 
     private static String count(int count, String what) {
