@@ -3,9 +3,14 @@ package moldau.client.config;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.Setting;
 import moldau.client.common.Configurable;
 import moldau.client.common.config.ConfigDef;
@@ -17,6 +22,12 @@ import moldau.client.common.config.types.Password;
 /// The settings that a program gives to a typed client: any objects, and classes to load. Those below it
 /// want texts.
 public final class Given {
+    /// The text by which the plug-ins of a connection find the objects among the settings: see [#withObjects].
+    private static final String TICKET = "moldau.given.objects";
+    /// An entry lasts as long as some settings hold its key.
+    private static final Map<String, Map<String, Object>> BY_TICKET = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final AtomicLong TICKETS = new AtomicLong();
+
     private final Map<String, Object> values;
 
     /// @param values a map or `Properties`
@@ -36,7 +47,28 @@ public final class Given {
             if (value != null) texts.put(name, text(value));
         });
         texts.keySet().removeAll(Arrays.asList(without));
+        return attach(texts, values);
+    }
+
+    /// Lets [#withObjects] find the objects that some texts were made of, if these name a plug-in for connections.
+    ///
+    /// @return the texts
+    public static Map<String, String> attach(Map<String, String> texts, Map<String, Object> objects) {
+        if (texts.containsKey(SecurityKeys.SSL_ENGINE_FACTORY_CLASS)
+                || texts.containsKey(SecurityKeys.SASL_LOGIN_CALLBACK_HANDLER_CLASS)) {
+            String ticket = Long.toString(TICKETS.incrementAndGet());
+            BY_TICKET.put(ticket, objects);
+            texts.put(TICKET, ticket);
+        }
         return texts;
+    }
+
+    /// What [#texts] were made of. Frameworks hand objects to their own plug-ins through the settings, as Spring does
+    /// with its keys, and the engine between them knows texts only.
+    public static Map<String, Object> withObjects(Map<String, String> texts) {
+        var all = new HashMap<String, Object>(texts);
+        all.putAll(BY_TICKET.getOrDefault(all.remove(TICKET), Map.of()));
+        return all;
     }
 
     private static String text(Object value) {

@@ -54,6 +54,7 @@ public final class Links implements AutoCloseable {
     /// Changed on the loop, read by any thread.
     private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
     private final LinkTally tally = new LinkTally();
+    private final Security security = new Security();
     private Network network;
     private volatile MetadataResponse brokers;
     /// What a broker last said of the cluster's features.
@@ -117,7 +118,7 @@ public final class Links implements AutoCloseable {
         links.requestTimeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         links.patience = Patience.of(settings);
         try {
-            links.network = Security.network(world, settings);
+            links.network = links.security.network(world, settings);
         } catch (RuntimeException e) {
             links.close();
             throw e;
@@ -435,6 +436,7 @@ public final class Links implements AutoCloseable {
             for (Link each : links.values()) each.close();
             done.complete(null);
         })) await(done);
+        security.close();
         if (own != null) own.close();
     }
 }

@@ -15,9 +15,14 @@ import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.security.auth.login.AppConfigurationEntry;
 import moldau.client.Refused;
+import moldau.client.common.security.oauthbearer.JwtRetriever;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +110,48 @@ class TokensTest {
         try (Admin admin = Admin.create(new HashMap<String, Object>(client()))) {
             var failed = assertThrows(ExecutionException.class, () -> admin.describeCluster().clusterId().get());
             assertInstanceOf(SaslAuthenticationException.class, failed.getCause());
+        }
+    }
+
+    /// Hands out what the program has put among the settings as an object.
+    public static final class OwnRetriever implements JwtRetriever {
+        private Supplier<?> tokens;
+
+        @Override
+        public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> entries) {
+            tokens = (Supplier<?>) configs.get("tokens");
+        }
+
+        @Override
+        public String retrieve() {
+            return (String) tokens.get();
+        }
+    }
+
+    @Test
+    void aProgramsOwnPlugInIsAskedForTokensOnceWhileTheyLast() throws Exception {
+        String good = token("RS256", "one", claims("kafka", "https://issuer", 600), issuer);
+        var asked = new AtomicInteger();
+        var settings = new HashMap<String, Object>(client());
+        settings.remove("sasl.oauthbearer.token.endpoint.url");
+        settings.put("sasl.oauthbearer.jwt.retriever.class", OwnRetriever.class);
+        settings.put("tokens", (Supplier<String>) () -> asked.incrementAndGet() == 1 ? good : "no token");
+        try (var admin = moldau.client.admin.Admin.create(settings)) {
+            assertNotNull(admin.describeCluster().clusterId().get());
+        }
+        try (var admin = moldau.client.admin.Admin.create(settings)) {
+            var failed = assertThrows(ExecutionException.class, () -> admin.describeCluster().clusterId().get());
+            assertTrue(failed.getMessage().contains("three parts"), failed.getMessage());
+        }
+    }
+
+    @Test
+    void extensionsGoAlongWithATokenFromAFile() throws Exception {
+        Files.writeString(home.resolve("token"), token("RS256", "one", claims("kafka", "https://issuer", 600), issuer));
+        var settings = new HashMap<>(client());
+        settings.put("sasl.jaas.config", "OAuthBearerLoginModule required extension_cluster=\"one\";");
+        try (var admin = moldau.client.Admin.open(settings)) {
+            assertTrue(admin.topics().isEmpty());
         }
     }
 

@@ -1,5 +1,6 @@
 package moldau.wire.sasl;
 
+import java.util.Map;
 import moldau.base.fault.Malformed;
 
 /// What is said by OAUTHBEARER (RFC 7628): `n,,` 0x01 `auth=Bearer token` 0x01 0x01, with more between for who
@@ -9,8 +10,20 @@ public final class Bearer {
 
     private Bearer() {}
 
+    /// Who has a token for each new connection.
+    public interface Supplier {
+        /// A [#message]. May block.
+        byte[] firstMessage();
+    }
+
     public static byte[] message(String token) {
-        return ScramText.utf8("n,,\1" + AUTH + token + "\1\1");
+        return message(token, Map.of());
+    }
+
+    public static byte[] message(String token, Map<String, String> extensions) {
+        var text = new StringBuilder("n,,\1" + AUTH + token + "\1");
+        extensions.forEach((name, value) -> text.append(name).append('=').append(value).append('\1'));
+        return ScramText.utf8(text + "\1");
     }
 
     /// The token in a message.

@@ -16,10 +16,10 @@ import moldau.wire.ScramMechanism;
 /// @param tokens of OAUTHBEARER, which has neither name nor password; null for all others
 /// @param tickets of GSSAPI, which has neither, too; null for all others
 public record Credentials(
-        String mechanism, String user, Secret password, boolean byToken, TokenSource tokens, Tickets tickets) {
+        String mechanism, String user, Secret password, boolean byToken, Bearer.Supplier tokens,
+        Tickets tickets) {
     public static final String GSSAPI = "GSSAPI";
-
-    private static final String OAUTHBEARER = "OAUTHBEARER";
+    public static final String OAUTHBEARER = "OAUTHBEARER";
 
     Credentials(String mechanism, String user, Secret password, boolean byToken) {
         this(mechanism, user, password, byToken, null, null);
@@ -33,13 +33,17 @@ public record Credentials(
         Optional<Secret> text = settings.find(SecuritySettings.SASL_JAAS_CONFIG);
         if (mechanism.equals(OAUTHBEARER)) {
             Map<String, String> options = text.isEmpty() ? Map.of() : Jaas.entry(text.get().reveal()).options();
-            return new Credentials(mechanism, "", new Secret(""), false, TokenSource.of(world, settings, options),
-                    null);
+            return of(TokenSource.of(world, settings, options));
         }
         if (text.isPresent()) return of(world, settings, mechanism, Jaas.entry(text.get().reveal()));
         Jaas.Entry entry = JaasFile.find(world::file, List.of("KafkaClient"), module(mechanism));
         if (entry == null) throw new IllegalArgumentException("sasl.jaas.config is missing: it says who logs in");
         return of(world, settings, mechanism, entry);
+    }
+
+    /// Of OAUTHBEARER.
+    public static Credentials of(Bearer.Supplier tokens) {
+        return new Credentials(OAUTHBEARER, "", new Secret(""), false, tokens, null);
     }
 
     /// The module that JAAS has for a mechanism, without its package.

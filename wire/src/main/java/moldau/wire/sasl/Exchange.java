@@ -43,10 +43,10 @@ interface Exchange {
     final class ByToken implements Exchange {
         private static final byte[] NOD = {1};
 
-        private final TokenSource tokens;
+        private final Bearer.Supplier tokens;
         private boolean said;
 
-        ByToken(TokenSource tokens) {
+        ByToken(Bearer.Supplier tokens) {
             this.tokens = tokens;
         }
 
@@ -54,7 +54,7 @@ interface Exchange {
         public byte[] answer(byte[] challenge) {
             if (said) return challenge.length == 0 ? null : NOD;
             said = true;
-            return Bearer.message(tokens.token());
+            return tokens.firstMessage();
         }
     }
 

@@ -11,7 +11,7 @@ import moldau.base.settings.Settings;
 
 /// Where a client of OAUTHBEARER has its tokens from: who issues them, for its id and secret (RFC 6749, section
 /// 4.4, KIP-768), or a file that somebody else keeps fresh. One token serves all connections while it is good.
-public final class TokenSource {
+public final class TokenSource implements Bearer.Supplier {
     /// Asked for anew this long before it ends.
     private static final long SPARE_MS = 60_000;
 
@@ -33,7 +33,7 @@ public final class TokenSource {
 
     /// @param options of the JAAS entry, which count where the settings say nothing
     /// @throws IllegalArgumentException if something is missing, or not allowed
-    static TokenSource of(World world, Settings settings, Map<String, String> options) {
+    public static TokenSource of(World world, Settings settings, Map<String, String> options) {
         String url = settings.find(SecuritySettings.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL).orElse("");
         if (url.isEmpty()) {
             throw new IllegalArgumentException("sasl.oauthbearer.token.endpoint.url is missing: it says who issues "
@@ -51,11 +51,16 @@ public final class TokenSource {
         return new TokenSource(world, url, id, secret, scope);
     }
 
+    @Override
+    public byte[] firstMessage() {
+        return Bearer.message(token());
+    }
+
     /// A token that is good for a while. Blocks.
     ///
     /// @throws Malformed if there is none
     /// @throws moldau.base.fault.DiskFault if it cannot be had
-    synchronized String token() {
+    public synchronized String token() {
         if (!token.isEmpty() && world.clock().nowMs() < goodUntilMs) return token;
         if (url.startsWith("file:")) return ScramText.text(Urls.read(world, url, List.of(), null)).strip();
         String basic = Base64.getEncoder().encodeToString(ScramText.utf8(id + ":" + secret.reveal()));

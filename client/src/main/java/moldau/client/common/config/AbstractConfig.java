@@ -232,7 +232,7 @@ public class AbstractConfig {
             for (Object named : (List<?>) classNames) made.add(made(named, t, settings));
             return made;
         } catch (RuntimeException failed) {
-            made.forEach(AbstractConfig::closeQuietly);
+            made.forEach(NamedClass::closeQuietly);
             throw failed;
         }
     }
@@ -248,16 +248,8 @@ public class AbstractConfig {
             if (made instanceof Configurable configurable) configurable.configure(settings);
             return made;
         } catch (RuntimeException failed) {
-            closeQuietly(made);
+            NamedClass.closeQuietly(made);
             throw failed;
-        }
-    }
-
-    static void closeQuietly(Object plugin) {
-        try {
-            if (plugin instanceof AutoCloseable closeable) closeable.close();
-        } catch (Exception failed) {
-            LoggerFactory.getLogger(AbstractConfig.class).warn("{} failed to close.", plugin.getClass(), failed);
         }
     }
 

@@ -42,7 +42,7 @@ public final class ConfigVariables {
             resolved.putAll(new ConfigTransformer(providers).transform(texts).data());
             return resolved;
         } finally {
-            providers.values().forEach(AbstractConfig::closeQuietly);
+            providers.values().forEach(NamedClass::closeQuietly);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import moldau.client.common.KafkaException;
 import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
+import org.slf4j.LoggerFactory;
 
 /// A class that a program names in its own settings: a serde, a handler. Only clients and streams
 /// come here, which run inside of that program; a broker never runs what a setting names.
@@ -49,7 +50,8 @@ public final class NamedClass {
 
     private static Class<?> loaded(String name, ClassLoader loader) {
         try {
-            return Class.forName(name, false, loader);
+            // A loader of plug-ins may know a class by an alias, which the JVM does not accept.
+            return Class.forName(loader.loadClass(name).getName(), false, loader);
         } catch (ClassNotFoundException _) {
             return null;
         }
@@ -76,6 +78,15 @@ public final class NamedClass {
         } catch (ReflectiveOperationException refused) {
             throw new KafkaException(type.getName()
                     + " cannot be made: it has to be public and not abstract", refused);
+        }
+    }
+
+    /// Closes a plug-in that can be closed. That it fails is logged, and stops nothing else.
+    public static void closeQuietly(Object plugin) {
+        try {
+            if (plugin instanceof AutoCloseable closeable) closeable.close();
+        } catch (Exception failed) {
+            LoggerFactory.getLogger(NamedClass.class).warn("{} failed to close.", plugin.getClass(), failed);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.util.Map;
-import moldau.client.common.config.ConfigException;
+import moldau.client.common.errors.SerializationException;
 
 /// The charset that settings choose for texts: `key.<part>.encoding` or `value.<part>.encoding`
 /// before `<part>.encoding`, where the part is `serializer` or `deserializer`; UTF-8 without them.
@@ -26,8 +26,8 @@ final class Encoding {
         try {
             return Charset.forName(charset);
         } catch (IllegalCharsetNameException | UnsupportedCharsetException _) {
-            throw new ConfigException(name, charset,
-                    "this Java knows no such charset; UTF-8 is one that it knows");
+            throw new SerializationException(name + " is " + charset
+                    + ", but this Java knows no such charset; UTF-8 is one that it knows.");
         }
     }
 }

@@ -87,7 +87,7 @@ public class ListDeserializer<Inner> implements Deserializer<List<Inner>> {
         }
         ByteBuffer nulls = data.slice(data.position(), nullCount * Integer.BYTES);
         data.position(data.position() + nulls.remaining());
-        int count = data.getInt();
+        int count = count(data);
         int nextNull = nulls.hasRemaining() ? nulls.getInt() : -1;
         List<Inner> list = newList();
         for (int index = 0; index < count; index++) {
@@ -102,17 +102,23 @@ public class ListDeserializer<Inner> implements Deserializer<List<Inner>> {
     }
 
     private List<Inner> readSized(String topic, Headers headers, ByteBuffer data) {
-        int count = data.getInt();
+        int count = count(data);
         List<Inner> list = newList();
         for (int index = 0; index < count; index++) {
             int size = data.getInt();
-            list.add(size < 0 ? null : element(topic, headers, data, size));
+            list.add(size == -1 ? null : element(topic, headers, data, size));
         }
         return list;
     }
 
+    private static int count(ByteBuffer data) {
+        int count = data.getInt();
+        if (count < 0) throw new SerializationException("A list cannot have " + count + " elements: it is damaged");
+        return count;
+    }
+
     private Inner element(String topic, Headers headers, ByteBuffer data, int size) {
-        if (size > data.remaining()) {
+        if (size < 0 || size > data.remaining()) {
             throw new BufferUnderflowException();
         }
         byte[] bytes = new byte[size];

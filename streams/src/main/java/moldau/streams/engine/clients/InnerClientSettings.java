@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import moldau.base.settings.SettingTable;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.config.Given;
 import moldau.client.config.ProducerSettings;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
@@ -32,7 +33,7 @@ final class InnerClientSettings {
         Map<String, String> texts() {
             Map<String, String> texts = new HashMap<>();
             own.forEach((key, value) -> texts.put(key, text(value)));
-            return texts;
+            return Given.attach(texts, objects());
         }
 
         Map<String, Object> objects() {

@@ -1,0 +1,54 @@
+package moldau.client.common.security.oauthbearer;
+
+import java.util.Objects;
+import javax.security.auth.callback.Callback;
+
+/// Asks a handler whether a token is good.
+public class OAuthBearerValidatorCallback implements Callback {
+    private final String tokenValue;
+    private OAuthBearerToken token;
+    private String errorStatus;
+    private String errorScope;
+    private String errorOpenIDConfiguration;
+
+    public OAuthBearerValidatorCallback(String tokenValue) {
+        if (tokenValue.isEmpty()) throw new IllegalArgumentException("An empty text is no token.");
+        this.tokenValue = tokenValue;
+    }
+
+    public String tokenValue() {
+        return tokenValue;
+    }
+
+    public OAuthBearerToken token() {
+        return token;
+    }
+
+    public String errorStatus() {
+        return errorStatus;
+    }
+
+    public String errorScope() {
+        return errorScope;
+    }
+
+    public String errorOpenIDConfiguration() {
+        return errorOpenIDConfiguration;
+    }
+
+    public void token(OAuthBearerToken token) {
+        this.token = Objects.requireNonNull(token);
+        errorStatus = null;
+        errorScope = null;
+        errorOpenIDConfiguration = null;
+    }
+
+    /// Says why there is no token, in the words of OAuth (RFC 6749, RFC 7628). Only the first is needed.
+    public void error(String errorStatus, String errorScope, String errorOpenIDConfiguration) {
+        if (errorStatus.isEmpty()) throw new IllegalArgumentException("An error needs a code, such as invalid_token.");
+        this.errorStatus = errorStatus;
+        this.errorScope = errorScope;
+        this.errorOpenIDConfiguration = errorOpenIDConfiguration;
+        token = null;
+    }
+}

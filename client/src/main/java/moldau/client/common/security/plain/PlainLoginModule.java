@@ -1,0 +1,36 @@
+package moldau.client.common.security.plain;
+
+import java.util.Map;
+import javax.security.auth.Subject;
+import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.spi.LoginModule;
+
+/// What `sasl.jaas.config` names for PLAIN. The client reads its options itself; in JAAS it puts them into the subject.
+public class PlainLoginModule implements LoginModule {
+    @Override
+    public void initialize(
+            Subject subject, CallbackHandler callbackHandler, Map<String, ?> sharedState, Map<String, ?> options) {
+        if (options.get("username") instanceof String name) subject.getPublicCredentials().add(name);
+        if (options.get("password") instanceof String password) subject.getPrivateCredentials().add(password);
+    }
+
+    @Override
+    public boolean login() {
+        return true;
+    }
+
+    @Override
+    public boolean logout() {
+        return true;
+    }
+
+    @Override
+    public boolean commit() {
+        return true;
+    }
+
+    @Override
+    public boolean abort() {
+        return false;
+    }
+}

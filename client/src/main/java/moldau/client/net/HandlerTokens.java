@@ -1,0 +1,46 @@
+package moldau.client.net;
+
+import java.util.Map;
+import javax.security.auth.Subject;
+import javax.security.auth.login.LoginException;
+import moldau.base.fault.Malformed;
+import moldau.client.common.security.auth.AuthenticateCallbackHandler;
+import moldau.client.common.security.auth.SaslExtensions;
+import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
+import moldau.client.common.security.oauthbearer.OAuthBearerToken;
+import moldau.client.common.utils.Time;
+import moldau.wire.sasl.Bearer;
+
+/// Tokens from a program's login callback handler. One serves all connections for most of its life.
+final class HandlerTokens implements Bearer.Supplier {
+    private final AuthenticateCallbackHandler handler;
+    private final double usedShare;
+    private byte[] message;
+    private long staleAtMs;
+
+    /// @param usedShare of a token's life, after which another is asked for
+    HandlerTokens(AuthenticateCallbackHandler handler, double usedShare) {
+        this.handler = handler;
+        this.usedShare = usedShare;
+    }
+
+    @Override
+    public synchronized byte[] firstMessage() {
+        long nowMs = Time.SYSTEM.milliseconds();
+        if (nowMs < staleAtMs) return message.clone();
+        var subject = new Subject();
+        var module = new OAuthBearerLoginModule();
+        module.initialize(subject, handler, Map.of(), Map.of());
+        try {
+            module.login();
+        } catch (LoginException none) {
+            throw new Malformed(none.getMessage());
+        }
+        module.commit();
+        OAuthBearerToken token = subject.getPrivateCredentials(OAuthBearerToken.class).iterator().next();
+        message = Bearer.message(token.value(),
+                subject.getPublicCredentials(SaslExtensions.class).iterator().next().map());
+        staleAtMs = nowMs + (long) ((token.lifetimeMs() - nowMs) * usedShare);
+        return message.clone();
+    }
+}

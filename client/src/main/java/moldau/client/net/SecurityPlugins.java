@@ -1,0 +1,118 @@
+package moldau.client.net;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.security.auth.login.AppConfigurationEntry;
+import moldau.base.Endpoint;
+import moldau.base.settings.Kind;
+import moldau.base.settings.SecurityKeys;
+import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Setting;
+import moldau.base.settings.Settings;
+import moldau.base.tls.TlsEngines;
+import moldau.client.common.config.ConfigDef;
+import moldau.client.common.config.NamedClass;
+import moldau.client.common.config.TableDefinitions;
+import moldau.client.common.security.auth.AuthenticateCallbackHandler;
+import moldau.client.common.security.auth.SecurityProviderCreator;
+import moldau.client.common.security.auth.SslEngineFactory;
+import moldau.client.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
+import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
+import moldau.client.config.Given;
+import moldau.wire.sasl.Bearer;
+import moldau.wire.sasl.Credentials;
+import moldau.wire.sasl.Jaas;
+import org.slf4j.LoggerFactory;
+
+/// The classes of a program's own that its settings name for TLS and for logging in.
+final class SecurityPlugins {
+    private static final List<Setting<String>> SETTINGS = List.of(SecuritySettings.SSL_ENGINE_FACTORY_CLASS,
+            SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, SecuritySettings.SECURITY_PROVIDERS);
+
+    private final Settings settings;
+    private final Map<String, Object> values;
+    private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
+
+    static boolean areNamed(Settings settings) {
+        for (Setting<String> each : SETTINGS) if (!settings.find(each).orElse("").isEmpty()) return true;
+        return false;
+    }
+
+    /// Plug-ins are told all that was given, and the settings of security with their types and defaults.
+    SecurityPlugins(Settings settings) {
+        this.settings = settings;
+        this.values = Given.withObjects(settings.given());
+        values.putAll(TableDefinitions.add(new ConfigDef(), SecuritySettings.TABLE,
+                key -> SecuritySettings.TABLE.get(key).kind() != Kind.CLASS
+                        || !values.containsKey(key)).parse(settings.given()));
+        for (var each : new Given(values).all(SecurityKeys.SECURITY_PROVIDERS,
+                SecurityProviderCreator.class).reversed()) {
+            java.security.Security.insertProviderAt(each.getProvider(), 1);
+        }
+    }
+
+    /// Null if no factory is named.
+    TlsEngines engines() {
+        SslEngineFactory factory = named(SecuritySettings.SSL_ENGINE_FACTORY_CLASS, SslEngineFactory.class);
+        if (factory == null) return null;
+        open.add(factory);
+        factory.configure(values);
+        String nameCheck = settings.find(SecuritySettings.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM).orElse("");
+        return new TlsEngines() {
+            @Override
+            public SSLEngine accepting(Endpoint peer) {
+                return factory.createServerSslEngine(peer.host(), peer.port());
+            }
+
+            @Override
+            public SSLEngine connecting(Endpoint to) {
+                return factory.createClientSslEngine(to.host(), to.port(), nameCheck);
+            }
+        };
+    }
+
+    /// Null if no handler is named, or the mechanism is not OAUTHBEARER.
+    Bearer.Supplier tokens() {
+        if (!settings.get(SecuritySettings.SASL_MECHANISM).equals(Credentials.OAUTHBEARER)) return null;
+        var handler = named(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, AuthenticateCallbackHandler.class);
+        if (handler == null) return null;
+        Jaas.Entry entry = settings.find(SecuritySettings.SASL_JAAS_CONFIG).map(text -> Jaas.entry(text.reveal()))
+                .orElse(new Jaas.Entry(OAuthBearerLoginModule.class.getName(), Map.of()));
+        if (addsNothing(handler, entry)) return null;
+        open.add(handler::close);
+        handler.configure(values, Credentials.OAUTHBEARER, List.of(new AppConfigurationEntry(
+                entry.module(), AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, entry.options())));
+        return new HandlerTokens(handler, settings.get(SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_FACTOR));
+    }
+
+    /// Kafka's own handler with its own parts does what the engine does without it, which also takes tokens that are
+    /// no JWTs.
+    private boolean addsNothing(AuthenticateCallbackHandler handler, Jaas.Entry entry) {
+        String ours = OAuthBearerLoginCallbackHandler.class.getPackageName();
+        return handler.getClass() == OAuthBearerLoginCallbackHandler.class
+                && entry.options().keySet().stream().noneMatch(name -> name.startsWith("extension_"))
+                && Stream.of(SecuritySettings.SASL_OAUTHBEARER_JWT_RETRIEVER_CLASS,
+                        SecuritySettings.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS)
+                        .map(setting -> NamedClass.find(settings.get(setting)))
+                        .allMatch(part -> part == null || part.getPackageName().equals(ours));
+    }
+
+    /// A class that is not there is passed over with a warning: our commands read the files of other programs.
+    private <T> T named(Setting<String> setting, Class<T> kind) {
+        String name = settings.find(setting).orElse("");
+        if (name.isEmpty()) return null;
+        Object found = values.get(setting.key()) instanceof Class<?> given ? given : NamedClass.find(name);
+        if (found != null) return NamedClass.instance(NamedClass.of(setting.key(), found, kind));
+        LoggerFactory.getLogger(SecurityPlugins.class).warn(
+                "{} names {}, which is not on the class path: the client does without it.", setting.key(), name);
+        return null;
+    }
+
+    void close() {
+        open.forEach(NamedClass::closeQuietly);
+        open.clear();
+    }
+}
