@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
 import moldau.cli.terminal.Exit;
@@ -84,7 +85,7 @@ public final class ConfigProviders {
                 .map(String::strip).filter(each -> !each.isEmpty())
                 .map(each -> Path.of(each).toAbsolutePath().normalize()).toList();
         return switch (type) {
-            case KAFKAS + "EnvVarConfigProvider" -> variables(given.get(prefix + "param.allowlist.pattern"));
+            case KAFKAS + "EnvVarConfigProvider" -> variables(prefix + "param.allowlist.pattern");
             case KAFKAS + "FileConfigProvider" -> (path, key) -> read(roots, Path.of(path),
                     bytes -> PropertiesText.parse(bytes).get(key));
             case KAFKAS + "DirectoryConfigProvider" -> (path, key) -> read(roots, Path.of(path, key),
@@ -95,9 +96,13 @@ public final class ConfigProviders {
         };
     }
 
-    private Provider variables(String allowed) {
-        Pattern names = Pattern.compile(allowed == null ? ".*" : allowed);
-        return (_, key) -> names.matcher(key).matches() ? environment.get(key) : null;
+    private Provider variables(String allowlist) {
+        try {
+            Pattern names = Pattern.compile(given.getOrDefault(allowlist, ".*"));
+            return (_, key) -> names.matcher(key).matches() ? environment.get(key) : null;
+        } catch (PatternSyntaxException e) {
+            throw wrong(allowlist + " is no regular expression: " + e.getDescription());
+        }
     }
 
     /// @param roots below which files may be; anywhere if empty

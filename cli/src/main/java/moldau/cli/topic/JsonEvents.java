@@ -62,7 +62,12 @@ final class JsonEvents {
         byte[] valueBytes = null;
         List<Header> headers = new ArrayList<>();
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) throw bad(number, "expected {");
+            JsonToken first = json.nextToken();
+            if (first == JsonToken.START_ARRAY) {
+                throw misfit(number, "begins a list, and each line is to be one event").hint("unpack it",
+                        "jq -c '.[]'");
+            }
+            if (first != JsonToken.START_OBJECT) throw bad(number, "expected {");
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String name = json.currentName();
                 boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
@@ -79,7 +84,9 @@ final class JsonEvents {
                     default -> throw unknown(number, name);
                 }
             }
-            if (json.nextToken() != null) throw bad(number, "something follows its }");
+            if (json.nextToken() != null) {
+                throw bad(number, "something follows its }").hint("each event", "on a line that ends with LF or CR LF");
+            }
         } catch (StreamConstraintsException e) {
             // Only nesting is limited.
             throw misfit(number, "is nested more than " + DEPTH_MAX + " levels deep")
