@@ -18,6 +18,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.Cluster;
+import moldau.client.common.ClusterResource;
+import moldau.client.common.ClusterResourceListener;
 import moldau.client.common.KafkaException;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
@@ -77,6 +79,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     private final Partitioner partitioner;
     /// Null if there are none.
     private final Interceptors<K, V> interceptors;
+    /// The plug-ins that want to know which cluster it is.
+    private final List<ClusterResourceListener> listeners = new ArrayList<>();
     private final ClientRegistry registry;
     private final ProducerMetrics metrics;
     private final TelemetryPush telemetry;
@@ -117,6 +121,10 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
             this.partitioner = given.has(PARTITIONER) ? partitioner(given) : null;
             this.interceptors = interceptors(given);
             this.engine = ProducerEngine.open(ProducerEngine.Face.KAFKA, null, settings, metrics);
+            for (var each : registry.metrics().reporters()) {
+                if (each instanceof ClusterResourceListener listener) listeners.add(listener);
+            }
+            engine.leaders().onCluster(this::tellCluster);
             String thread = NETWORK_THREAD_PREFIX + " | " + clientId;
             engine.links().loop().insist(() -> Thread.currentThread().setName(thread));
             metrics.watch(engine, settings.get(ProducerSettings.BUFFER_MEMORY));
@@ -140,20 +148,35 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return "producer-" + (transactionalId != null ? transactionalId : UNNAMED.incrementAndGet());
     }
 
+    private <T> T plug(T plugin, String setting) {
+        if (plugin instanceof ClusterResourceListener listener) listeners.add(listener);
+        return registry.monitor(plugin, setting);
+    }
+
+    private void tellCluster(String clusterId) {
+        for (ClusterResourceListener each : listeners) {
+            try {
+                each.onUpdate(new ClusterResource(clusterId));
+            } catch (RuntimeException e) {
+                LOG.warn("{} failed when it heard of cluster {}", each.getClass().getName(), clusterId, e);
+            }
+        }
+    }
+
     /// @param ready what the program has made and configured itself; null for that of the setting
     private <T> Serializer<T> serializer(Serializer<T> ready, Given given, String setting) {
         @SuppressWarnings("unchecked")
         Serializer<T> serializer = ready != null ? ready : (Serializer<T>) given.one(setting, Serializer.class);
         parts.push(serializer);
         if (ready == null) serializer.configure(given.values(), setting.equals(KEY_SERIALIZER));
-        return registry.monitor(serializer, setting);
+        return plug(serializer, setting);
     }
 
     private Partitioner partitioner(Given given) {
         Partitioner made = given.one(PARTITIONER, Partitioner.class);
         parts.push(made);
         made.configure(given.values());
-        return registry.monitor(made, PARTITIONER);
+        return plug(made, PARTITIONER);
     }
 
     private Interceptors<K, V> interceptors(Given given) {
@@ -161,7 +184,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         for (ProducerInterceptor<?, ?> each : given.all(INTERCEPTORS, ProducerInterceptor.class)) {
             @SuppressWarnings("unchecked")
             ProducerInterceptor<K, V> typed = (ProducerInterceptor<K, V>) each;
-            all.add(registry.monitor(typed, INTERCEPTORS));
+            all.add(plug(typed, INTERCEPTORS));
         }
         if (all.isEmpty()) return null;
         var chain = new Interceptors<>(all);
@@ -192,6 +215,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         long turn = NOT_ADMITTED;
         try {
             turn = engine.admit();
+            // A serializer that listens for the cluster has heard of it before its first record.
+            if (!listeners.isEmpty()) engine.topics().await(topic, ANY);
             byte[] key = bytes(keySerializer, topic, headers, sent.key(), "key");
             byte[] value = bytes(valueSerializer, topic, headers, sent.value(), "value");
             int partition = sent.partition() != null ? sent.partition()

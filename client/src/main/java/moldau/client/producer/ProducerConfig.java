@@ -142,12 +142,12 @@ public final class ProducerConfig extends AbstractConfig {
     /// Idempotence that is only the default gives way to settings that rule it out.
     private boolean isIdempotent(String acks) {
         if (!getBoolean(ENABLE_IDEMPOTENCE_CONFIG)) return false;
-        if (getInt(RETRIES_CONFIG) == 0 || !acks.equals("-1")) {
-            if (!isGiven(ENABLE_IDEMPOTENCE_CONFIG)) return false;
+        boolean isPossible = getInt(RETRIES_CONFIG) > 0 && acks.equals("-1");
+        if (!isPossible && isGiven(ENABLE_IDEMPOTENCE_CONFIG)) {
             throw new ConfigException(ENABLE_IDEMPOTENCE_CONFIG + " needs acks=all and retries above 0.");
         }
         int inFlight = getInt(MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
-        if (inFlight <= IDEMPOTENT_IN_FLIGHT_MAX) return true;
+        if (inFlight <= IDEMPOTENT_IN_FLIGHT_MAX) return isPossible;
         throw new ConfigException(MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, inFlight,
                 "the most is " + IDEMPOTENT_IN_FLIGHT_MAX + " unless " + ENABLE_IDEMPOTENCE_CONFIG + " is false");
     }

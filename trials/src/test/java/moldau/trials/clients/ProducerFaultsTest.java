@@ -29,6 +29,8 @@ import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
+import moldau.client.common.ClusterResource;
+import moldau.client.common.ClusterResourceListener;
 import moldau.client.common.KafkaException;
 import moldau.client.common.errors.InvalidProducerEpochException;
 import moldau.client.common.errors.RecordTooLargeException;
@@ -264,10 +266,18 @@ class ProducerFaultsTest {
         assertFalse(server.isRegistered(bean));
     }
 
-    /// Puts its partitioner's and its serializer's moods into values.
-    public static final class Picky implements Partitioner, Serializer<String> {
+    /// A partitioner and a serializer that fail as a record's value says.
+    public static final class Picky implements Partitioner, Serializer<String>, ClusterResourceListener {
+        private volatile String clusterId;
+
+        @Override
+        public void onUpdate(ClusterResource cluster) {
+            clusterId = cluster.clusterId();
+        }
+
         @Override
         public byte[] serialize(String topic, String value) {
+            assertNotNull(clusterId, "a serializer hears of the cluster before its first record");
             return switch (value) {
                 case "serializer refuses" -> throw new RecordTooLargeException("not this one");
                 case "serializer throws" -> throw new SerializationException("not this one");
