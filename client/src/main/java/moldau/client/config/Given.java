@@ -111,12 +111,25 @@ public final class Given {
         Collection<?> named = values.get(name) instanceof Collection<?> many ? many
                 : values.get(name) instanceof Class<?> type ? List.of(type)
                 : Arrays.asList(values.get(name).toString().split(","));
-        for (Object each : named) {
-            T made = made(name, each, kind);
-            if (made instanceof Configurable configurable) configurable.configure(values);
-            all.add(made);
+        try {
+            for (Object each : named) {
+                all.add(made(name, each, kind));
+                if (all.getLast() instanceof Configurable configurable) configurable.configure(values);
+            }
+        } catch (RuntimeException e) {
+            for (T each : all) close(each, e);
+            throw e;
         }
         return all;
+    }
+
+    /// Nobody else has the plug-ins that were made before one failed.
+    private static void close(Object plugin, RuntimeException failure) {
+        try {
+            if (plugin instanceof AutoCloseable closeable) closeable.close();
+        } catch (Exception e) {
+            failure.addSuppressed(e);
+        }
     }
 
     private static <T> T made(String setting, Object named, Class<T> kind) {

@@ -39,6 +39,8 @@ import moldau.wire.message.SyncGroupRequest;
 /// complete on the client's loop, so what follows from them must not block there.
 public final class Links implements AutoCloseable {
     private static final long RETRY_MS = 50;
+    /// A client whose calls are not to wait at all has to wait for its own loop to let go.
+    private static final long CLOSE_MS_LEAST = 30_000;
 
     private final World world;
     /// The world to close with us; null where it was lent.
@@ -432,11 +434,14 @@ public final class Links implements AutoCloseable {
     public void close() {
         var done = new CompletableFuture<Void>();
         closed = true;
-        if (loop.post(() -> {
-            for (Link each : links.values()) each.close();
-            done.complete(null);
-        })) await(done);
-        security.close();
-        if (own != null) own.close();
+        try {
+            if (loop.post(() -> {
+                for (Link each : links.values()) each.close();
+                done.complete(null);
+            })) await(done, nowMs() + Math.max(timeoutMs, CLOSE_MS_LEAST));
+        } finally {
+            security.close();
+            if (own != null) own.close();
+        }
     }
 }

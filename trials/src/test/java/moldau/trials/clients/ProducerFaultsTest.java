@@ -148,6 +148,38 @@ class ProducerFaultsTest {
     }
 
     @Test
+    void aCommitThatTimedOutGoesOnAndCanOnlyBeRepeated() {
+        String topic = topic("repeated");
+        var gate = new Semaphore(0);
+        try (var producer = impatient(topic, "linger.ms", 0)) {
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, "slow"), (_, _) -> gate.acquireUninterruptibly());
+            try {
+                assertThrows(TimeoutException.class, producer::commitTransaction);
+            } finally {
+                gate.release();
+            }
+            await(() -> state(topic).equals("CompleteCommit"));
+
+            assertThrows(IllegalStateException.class, producer::abortTransaction);
+            assertThrows(IllegalStateException.class, producer::beginTransaction);
+            insist(producer::commitTransaction);
+            producer.beginTransaction();
+        }
+        assertEquals(List.of("slow"), committed(topic, 1));
+    }
+
+    @Test
+    void aProducerThatMayNotBlockClosesAllTheSame() {
+        for (int i = 0; i < 5; i++) {
+            var producer = producer("max.block.ms", 0);
+            assertInstanceOf(TimeoutException.class, failure(producer.send(record("nowhere", "x"))));
+            producer.close();
+            assertEquals(Map.of(), producer.metrics());
+        }
+    }
+
+    @Test
     void whatSendThrowsLeavesTheTransactionAsItWas() {
         String topic = topic("thrown");
         HEARD.clear();
