@@ -8,6 +8,7 @@ import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.stats.Avg;
 import moldau.client.common.metrics.stats.Max;
 import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.client.engine.producer.ProducerEngine;
 import moldau.client.engine.producer.SendObserver;
@@ -107,6 +108,7 @@ final class ProducerMetrics implements SendObserver {
 
     /// Adds what is read off the engine, which is made after those who observe it.
     void watch(ProducerEngine engine, long bufferBytes) {
+        LinkMetrics.register(group, engine.links());
         group.gauge("buffer-total-bytes", "The setting buffer.memory.", () -> bufferBytes)
                 .gauge("buffer-available-bytes", "Bytes of buffer.memory that no record takes.",
                         () -> bufferBytes - engine.load().bytesHeld())
