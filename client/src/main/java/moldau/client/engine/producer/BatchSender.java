@@ -71,7 +71,9 @@ final class BatchSender {
             if (transactions != null) transactions.advance(afterwards);
             finished = gathered.takeFinished();
         }
-        for (Leaving each : leaving) requests.send(each).thenAccept(outcomes -> answered(each, outcomes));
+        for (Leaving each : leaving) {
+            requests.send(each).thenAccept(outcomes -> answered(each, outcomes)).exceptionally(alarm::raise);
+        }
         tell(finished);
         afterwards.forEach(Runnable::run);
     }

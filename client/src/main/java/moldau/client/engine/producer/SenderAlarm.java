@@ -24,6 +24,14 @@ final class SenderAlarm {
         loop.insist(turn);
     }
 
+    /// A bug in what follows an answer would end in a future that nobody looks at: the loop is to fail of it.
+    Void raise(Throwable bug) {
+        loop.insist(() -> {
+            throw new IllegalStateException("the producer has failed on an answer", bug);
+        });
+        return null;
+    }
+
     /// The loop is looking: what happens from now on needs another look.
     void awake() {
         isPosted = false;

@@ -183,7 +183,7 @@ public final class TransactionDriver {
     }
 
     private void ask(Ask ask) {
-        requests.ask(ask).thenAccept(this::answered);
+        requests.ask(ask).thenAccept(this::answered).exceptionally(alarm::raise);
     }
 
     private void answered(CoordinatorAnswer answer) {
