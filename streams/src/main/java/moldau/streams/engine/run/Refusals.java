@@ -42,7 +42,8 @@ final class Refusals {
     /// What the program is told has ended a thread: an error as it is, an exception as one of Streams.
     static Throwable forProgram(Throwable failure) {
         if (failure instanceof Error || failure instanceof StreamsException) return failure;
-        return new StreamsException(String.valueOf(failure.getMessage()), underKafkasName(failure));
+        return new StreamsException(failure.getMessage() == null ? failure.toString() : failure.getMessage(),
+                underKafkasName(failure));
     }
 
     private static Throwable underKafkasName(Throwable failure) {

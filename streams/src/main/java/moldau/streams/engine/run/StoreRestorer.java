@@ -184,7 +184,8 @@ final class StoreRestorer implements AutoCloseable {
         }
         if (due.isEmpty()) return;
         assert !replay.held.isRunning() : "task " + replay.held.id + " is restored while it runs";
-        replay.held.task.restore(replay.store, due);
+        // An input may have records without keys, which its table has passed over.
+        replay.held.task.restore(replay.store, due.stream().filter(each -> each.key() != null).toList());
         replay.next = due.getLast().offset() + 1;
         boolean isNoteDue = replay.count / CHECKPOINT_RECORDS != (replay.count + due.size()) / CHECKPOINT_RECORDS;
         replay.count += due.size();

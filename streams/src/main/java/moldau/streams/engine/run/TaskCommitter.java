@@ -44,19 +44,18 @@ final class TaskCommitter {
     /// @throws TaskMigratedException if the group has gone on without this thread
     Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks, Set<TopicPartition> deleted) {
         List<HeldTask> due = new ArrayList<>();
-        for (HeldTask each : tasks) if (each.isRunning() && each.task.hasProgressed()) due.add(each);
+        for (HeldTask each : tasks) {
+            if (!each.isRunning()) continue;
+            passGaps(each, deleted);
+            if (each.task.hasProgressed()) due.add(each);
+        }
         if (due.isEmpty()) return Map.of();
         // Until it is settled who has what, a commit would come from a generation that is over.
         if (!consumer.isSettled()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
-        for (HeldTask each : due) {
-            for (TopicPartition input : each.task.inputs()) {
-                if (!deleted.contains(input)) each.task.position(input, consumer.position(input));
-            }
-            offsets.putAll(each.task.committable());
-        }
+        for (HeldTask each : due) offsets.putAll(each.task.committable());
         offsets.keySet().removeAll(deleted);
         if (!write(offsets)) return null;
         // An input may be the changelog of a store, which then has it up to here.
@@ -68,6 +67,18 @@ final class TaskCommitter {
         }
         logged.clear();
         return offsets;
+    }
+
+    /// Markers of transactions and aborted records count as done, or the group would seem to lag for ever.
+    private void passGaps(HeldTask held, Set<TopicPartition> deleted) {
+        for (TopicPartition input : held.task.inputs()) {
+            // Without a lag the position may have to be looked up first.
+            if (deleted.contains(input) || consumer.lag(input) < 0) continue;
+            long position = consumer.position(input);
+            if (position > Math.max(0, held.progress.committedOffsets().get(input))) {
+                held.task.position(input, position);
+            }
+        }
     }
 
     /// Has the stores write down what they have, now and then: after a crash the rest comes from the

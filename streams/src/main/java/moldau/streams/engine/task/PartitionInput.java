@@ -76,7 +76,9 @@ final class PartitionInput {
 
     /// Where the consumer stands; gaps of the log count as done when the queue is empty.
     void position(long position) {
-        if (head == null && position > next) next = position;
+        if (head != null || position <= next) return;
+        next = position;
+        task.progressed();
     }
 
     /// Where reading must begin if the task starts anew; -1 if nothing was read.

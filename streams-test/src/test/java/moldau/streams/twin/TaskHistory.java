@@ -1,0 +1,88 @@
+package moldau.streams.twin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.streams.Topology;
+import moldau.streams.TopologyDescription;
+import moldau.streams.processor.TaskId;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.Record;
+import moldau.streams.processor.api.RecordMetadata;
+
+/// In which order each task of an application took its records, and where between them it was started anew. On a
+/// cluster that is a matter of timing; all else follows from it.
+final class TaskHistory {
+    private final Map<TaskId, List<Taken>> byTask = new TreeMap<>();
+    private final boolean isExactlyOnce;
+    private int recordsToCrash;
+
+    /// A record that was processed, or [#START].
+    record Taken(String topic, long offset) {
+        static final Taken START = new Taken("", -1);
+
+        @Override
+        public String toString() {
+            return this == START ? "start" : topic + "@" + offset;
+        }
+    }
+
+    /// What a thread is made to fail with.
+    static final class Crash extends Error {
+        private static final long serialVersionUID = 1;
+    }
+
+    /// @param recordsToCrash under exactly-once, the thread that processes the record of this number fails after it
+    TaskHistory(boolean isExactlyOnce, int recordsToCrash) {
+        this.isExactlyOnce = isExactlyOnce;
+        this.recordsToCrash = recordsToCrash;
+    }
+
+    /// Puts a processor below each source, after all others, which does nothing but take notes.
+    void watch(Topology topology) {
+        for (TopologyDescription.Subtopology sub : topology.describe().subtopologies()) {
+            for (TopologyDescription.Node node : sub.nodes()) {
+                if (node instanceof TopologyDescription.Source) {
+                    topology.addProcessor("witness-" + node.name(), Witness::new, node.name());
+                }
+            }
+        }
+    }
+
+    private final class Witness implements Processor<Object, Object, Void, Void> {
+        private ProcessorContext<Void, Void> context;
+
+        @Override
+        public void init(ProcessorContext<Void, Void> given) {
+            context = given;
+            note(context.taskId(), Taken.START);
+        }
+
+        @Override
+        public void process(Record<Object, Object> record) {
+            RecordMetadata origin = context.recordMetadata().orElseThrow();
+            note(context.taskId(), new Taken(origin.topic(), origin.offset()));
+        }
+    }
+
+    private synchronized void note(TaskId task, Taken taken) {
+        List<Taken> its = byTask.computeIfAbsent(task, _ -> new ArrayList<>());
+        // A record comes again if its transaction was aborted, and then the first time has not happened.
+        if (isExactlyOnce && taken != Taken.START) its.remove(taken);
+        its.add(taken);
+        if (isExactlyOnce && taken != Taken.START && --recordsToCrash == 0) throw new Crash();
+    }
+
+    /// Whether a task has processed a record twice, and both times count.
+    synchronized boolean hasRepeats() {
+        return byTask.values().stream().map(its -> its.stream().filter(each -> each != Taken.START).toList())
+                .anyMatch(records -> Set.copyOf(records).size() < records.size());
+    }
+
+    synchronized Map<TaskId, List<Taken>> byTask() {
+        return new TreeMap<>(byTask);
+    }
+}
