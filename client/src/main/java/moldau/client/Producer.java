@@ -13,6 +13,7 @@ import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.producer.FutureReceipt;
 import moldau.client.engine.producer.ProducerEngine;
+import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.engine.producer.SendObserver;
 import moldau.client.engine.producer.TransactionFailure;
 
@@ -41,6 +42,14 @@ public final class Producer implements AutoCloseable {
     public static Producer open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
+    }
+
+    /// As above, for Streams, which shows what its producers count.
+    public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
+        Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
+        ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, metrics);
+        metrics.watch(engine, checked.get(ProducerSettings.BUFFER_MEMORY));
+        return new Producer(engine);
     }
 
     /// Queues a record; the bytes in it may be used again when this returns. Blocks up to

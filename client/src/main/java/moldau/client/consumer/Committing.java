@@ -8,6 +8,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
 import moldau.client.common.errors.RetriableException;
 import moldau.client.common.errors.Translation;
+import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

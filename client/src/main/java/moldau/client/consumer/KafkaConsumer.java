@@ -25,6 +25,7 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
+import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
 /// Reads records whose keys and values are objects: of partitions it was told ([#assign]), or as a member of a

@@ -44,9 +44,10 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.TelemetryPush;
 import moldau.client.engine.producer.ProducerEngine;
+import moldau.client.engine.producer.ProducerMetrics;
+import moldau.client.engine.producer.ProducerMetrics.Timed;
 import moldau.client.engine.producer.TransactionDriver;
 import moldau.client.engine.producer.TransactionFailure;
-import moldau.client.producer.ProducerMetrics.Timed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -244,7 +245,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
 
     /// The transaction hears of it first, then the program.
     private void notSent(long turn, Pending pending, RuntimeException why) {
-        metrics.refused(why);
+        metrics.refused(why instanceof BufferExhaustedException);
         if (why instanceof ApiException) {
             engine.failed(turn, why);
             pending.failed(why);

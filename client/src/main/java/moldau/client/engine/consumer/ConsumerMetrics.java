@@ -1,4 +1,4 @@
-package moldau.client.consumer;
+package moldau.client.engine.consumer;
 
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import moldau.client.engine.metrics.MetricGroup;
 
 /// What a consumer does, under Kafka's names. A poll only adds to counters; the sensors, which keep windows of time,
 /// are fed once for each request. Counters in plain fields are written by the consumer's thread alone.
-final class ConsumerMetrics implements ConsumerObserver {
+public final class ConsumerMetrics implements ConsumerObserver {
     private static final String FETCHING = "consumer-fetch-manager-metrics";
     private static final double NANOS_A_MS = 1e6;
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -46,7 +46,7 @@ final class ConsumerMetrics implements ConsumerObserver {
     private long longestPauseNanos;
     private long pauseNotedNanos;
 
-    ConsumerMetrics(ClientRegistry registry, boolean hasGroup) {
+    public ConsumerMetrics(ClientRegistry registry, boolean hasGroup) {
         this.registry = registry;
         MetricGroup fetching = registry.group(FETCHING).meter("fetch", "Fetches that were answered.", () -> fetches);
         all = new Flow(fetching, "all");
@@ -280,7 +280,7 @@ final class ConsumerMetrics implements ConsumerObserver {
     }
 
     /// A poll begins. The sensor hears only of a pause that is the longest of its second.
-    void polls(long nowNanos) {
+    public void polls(long nowNanos) {
         if (polls > 0) {
             long pauseNanos = nowNanos - polledNanos;
             betweenPollsNanos += pauseNanos;
@@ -294,11 +294,11 @@ final class ConsumerMetrics implements ConsumerObserver {
         polls++;
     }
 
-    void committedSync(long nanos) {
+    public void committedSync(long nanos) {
         commitSyncNanos += nanos;
     }
 
-    void askedCommitted(long nanos) {
+    public void askedCommitted(long nanos) {
         committedNanos += nanos;
     }
 }

@@ -1,4 +1,4 @@
-package moldau.client.producer;
+package moldau.client.engine.producer;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,17 +10,15 @@ import moldau.client.common.metrics.stats.Max;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.MetricGroup;
-import moldau.client.engine.producer.ProducerEngine;
-import moldau.client.engine.producer.SendObserver;
 
 /// What a producer counts, under Kafka's names and in its units. Nothing is done for a record that goes well: the
 /// engine tells of batches and requests.
-final class ProducerMetrics implements SendObserver {
+public final class ProducerMetrics implements SendObserver {
     private static final double NANOS_A_MS = 1e6;
     private static final double NANOS_A_SECOND = 1e9;
 
     /// What a program's threads spend time in.
-    enum Timed {
+    public enum Timed {
         FLUSH("flush", "flush()"),
         INIT("txn-init", "initTransactions()"),
         BEGIN("txn-begin", "beginTransaction()"),
@@ -78,9 +76,9 @@ final class ProducerMetrics implements SendObserver {
         }
     }
 
-    ProducerMetrics(ClientRegistry registry) {
+    public ProducerMetrics(ClientRegistry registry) {
         this.registry = registry;
-        this.group = registry.group(KafkaProducer.PRODUCER_METRIC_GROUP_NAME);
+        this.group = registry.group("producer-metrics");
         for (Timed each : Timed.values()) {
             var total = new LongAdder();
             nanos[each.ordinal()] = total;
@@ -107,7 +105,7 @@ final class ProducerMetrics implements SendObserver {
     }
 
     /// Adds what is read off the engine, which is made after those who observe it.
-    void watch(ProducerEngine engine, long bufferBytes) {
+    public void watch(ProducerEngine engine, long bufferBytes) {
         LinkMetrics.register(group, engine.links());
         group.gauge("buffer-total-bytes", "The setting buffer.memory.", () -> bufferBytes)
                 .gauge("buffer-available-bytes", "Bytes of buffer.memory that no record takes.",
@@ -130,14 +128,14 @@ final class ProducerMetrics implements SendObserver {
         return fresh;
     }
 
-    void spent(Timed what, long spentNanos) {
+    public void spent(Timed what, long spentNanos) {
         nanos[what.ordinal()].add(spentNanos);
     }
 
     /// A record has failed before it was in a batch. Its topic gets no metrics for that: it may be a slip of the pen.
-    void refused(Throwable why) {
+    public void refused(boolean isForLackOfRoom) {
         all.errors.increment();
-        if (why instanceof BufferExhaustedException) exhausted.increment();
+        if (isForLackOfRoom) exhausted.increment();
     }
 
     @Override
