@@ -123,6 +123,7 @@ final class ApacheTasks implements AutoCloseable {
         try {
             for (TaskHistory.Taken each : history) {
                 if (each == TaskHistory.Taken.START) task.stop();
+                else if (each == TaskHistory.Taken.PUNCTUATION) task.punctuate();
                 else task.process(each);
             }
         } finally {
@@ -204,6 +205,10 @@ final class ApacheTasks implements AutoCloseable {
             task.addRecords(input, List.of(read(record, taken.offset())));
             task.updateNextOffsets(input, new OffsetAndMetadata(taken.offset() + 1));
             if (!task.process(System.currentTimeMillis())) throw new AssertionError(taken + " was not processed");
+        }
+
+        void punctuate() throws ReflectiveOperationException {
+            if (task == null) start();
             task.maybePunctuateStreamTime();
         }
 
@@ -248,7 +253,9 @@ final class ApacheTasks implements AutoCloseable {
             int equals = each.lastIndexOf('=');
             headers.add(each.substring(0, equals), TopicRecord.bytes(each.substring(equals + 1)));
         }
-        return new ConsumerRecord<>(record.topic(), record.partition(), offset, record.timestampMs(),
+        // Buffers are logged by the wall clock, which is decades ahead of these records.
+        long timestampMs = record.isOfBuffer() ? 0 : record.timestampMs();
+        return new ConsumerRecord<>(record.topic(), record.partition(), offset, timestampMs,
                 TimestampType.CREATE_TIME, -1, -1, TopicRecord.bytes(record.key()), TopicRecord.bytes(record.value()),
                 headers, Optional.empty());
     }

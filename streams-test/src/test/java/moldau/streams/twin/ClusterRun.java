@@ -53,7 +53,8 @@ final class ClusterRun implements AutoCloseable {
     private int recordCount;
 
     /// @param settings those that Apache's library is given, too
-    ClusterRun(String address, Path home, Random random, Properties settings, Function<Properties, Topology> program) {
+    ClusterRun(String address, Path home, Random random, Properties settings, Function<Properties, Topology> program,
+            boolean mayCrash) {
         this.address = address;
         this.admin = Admin.open(Map.of("bootstrap.servers", address));
         this.producer = Producer.open(Map.of("bootstrap.servers", address, "linger.ms", "0"));
@@ -63,11 +64,12 @@ final class ClusterRun implements AutoCloseable {
         this.settings.putAll(settings);
         this.program = program;
         boolean isExactlyOnce = random.nextInt(4) == 0;
-        this.history = new TaskHistory(isExactlyOnce, 1 + random.nextInt(60));
+        this.history = new TaskHistory(isExactlyOnce, mayCrash ? 1 + random.nextInt(60) : 0);
         this.settings.putAll(Map.of("bootstrap.servers", address, "commit.interval.ms", "20", "poll.ms", "20",
                 "heartbeat.interval.ms", "25", "retry.backoff.ms", "10", "fetch.max.wait.ms", "20"));
         this.settings.putAll(Map.of(
-                "topic.retention.ms", "-1", "topic.cleanup.policy", "delete", "repartition.purge.interval.ms", "3600000",
+                "topic.retention.ms", "-1", "topic.cleanup.policy", "delete", "repartition.purge.interval.ms",
+                        "3600000",
                 "num.standby.replicas", "" + random.nextInt(2),
                 "processing.guarantee", isExactlyOnce ? "exactly_once_v2" : "at_least_once"));
         this.settings.put("transaction.timeout.ms", "120000");
@@ -82,7 +84,7 @@ final class ClusterRun implements AutoCloseable {
         return failure.getNow(null);
     }
 
-    /// Returns when all records have been processed and committed, or the program has failed.
+    /// Returns when all records have been processed and committed, or the program has failed, and all have ended.
     void run(int outputs) throws InterruptedException {
         int partitions = 1 + random.nextInt(3);
         for (String each : INPUTS) create(each, partitions);
@@ -97,6 +99,7 @@ final class ClusterRun implements AutoCloseable {
             if (round == 1 || round == ROUNDS || random.nextBoolean()) awaitCommits();
             if (round < ROUNDS) change();
         }
+        stopAll();
     }
 
     private void create(String topic, int partitions) {
@@ -221,15 +224,20 @@ final class ClusterRun implements AutoCloseable {
                 TopicRecord.hex(received.value()), received.timestampMs(), headers);
     }
 
-    /// Deletes a topic that the instances read.
+    /// Deletes a topic while an instance reads it.
     ///
     /// @return what ends a thread then
     Throwable deleteSource() throws Exception {
+        start(0);
+        long untilNanos = System.nanoTime() + PATIENCE_NANOS;
+        while (instances[0].state() == KafkaStreams.State.REBALANCING && System.nanoTime() < untilNanos) {
+            Thread.sleep(15);
+        }
         admin.deleteTopic(INPUTS.get(random.nextInt(INPUTS.size())));
         return failure.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
     }
 
-    void stopAll() {
+    private void stopAll() {
         for (KafkaStreams each : instances) {
             if (each == null) continue;
             each.close(CloseOptions.timeout(Duration.ZERO)

@@ -115,15 +115,14 @@ class RandomClusterTest {
         long seed = seed(random, settings, number % 4 == 0 ? "foreign key" : "");
         List<Object> program = new RandomProgram().apply(seed, settings);
         String text = (String) program.get(2);
-        // Punctuators are called after some records, of which Apache's task is given one at a time.
-        if (text.contains("process")) settings.put("max.poll.records", "1");
-        else if (random.nextBoolean()) settings.remove("max.task.idle.ms");
+        if (random.nextBoolean()) settings.remove("max.task.idle.ms");
+        // Of a punctuation nobody can tell whether its transaction was aborted.
+        boolean mayCrash = !text.contains("process");
         try (ClusterRun run = new ClusterRun(
-                address, directory, random, settings, its -> (Topology) twin.apply(seed, its).getFirst())) {
+                address, directory, random, settings, its -> (Topology) twin.apply(seed, its).getFirst(), mayCrash)) {
             run.run((Integer) program.get(1));
             if (run.history().hasRepeats()) return false;
             Throwable failure = run.failure();
-            if (failure != null) run.stopAll();
             Map<String, List<SortedMap<Long, TopicRecord>>> topics = run.read();
             settings.put("max.task.idle.ms", "-1");
             try (ApacheTasks apache = new ApacheTasks(seed, settings, topics)) {
@@ -179,8 +178,12 @@ class RandomClusterTest {
                 TaskId task = new TaskId(sub.getKey(), partition);
                 List<TaskHistory.Taken> taken = history.byTask().getOrDefault(task, List.of());
                 for (String topic : sub.getValue()) {
-                    assertEquals(List.copyOf(topics.get(topic).get(partition).keySet()), taken.stream()
-                            .filter(each -> each.topic().equals(topic)).map(TaskHistory.Taken::offset).toList(),
+                    List<Long> all = List.copyOf(topics.get(topic).get(partition).keySet());
+                    List<Long> processed = taken.stream().filter(each -> each.topic().equals(topic))
+                            .map(TaskHistory.Taken::offset).toList();
+                    // A task that starts as the instances end is punctuated, and may write what nobody reads.
+                    boolean mayBeCut = text.contains("process") && !ClusterRun.INPUTS.contains(topic);
+                    assertEquals(mayBeCut ? all.subList(0, processed.size()) : all, processed,
                             "the offsets of " + topic + " that task " + task + " has processed");
                 }
                 byTask.add(apache.run(sub.getKey(), partition, taken));

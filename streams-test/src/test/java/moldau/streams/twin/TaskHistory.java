@@ -1,5 +1,6 @@
 package moldau.streams.twin;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import moldau.streams.Topology;
 import moldau.streams.TopologyDescription;
+import moldau.streams.processor.PunctuationType;
 import moldau.streams.processor.TaskId;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -20,13 +22,19 @@ final class TaskHistory {
     private final boolean isExactlyOnce;
     private int recordsToCrash;
 
-    /// A record that was processed, or [#START].
+    /// A record that was processed, or [#START], or [#PUNCTUATION].
     record Taken(String topic, long offset) {
-        static final Taken START = new Taken("", -1);
+        static final Taken START = new Taken("start", -1);
+        /// The punctuators that were due by stream time were called.
+        static final Taken PUNCTUATION = new Taken("punctuation", -1);
+
+        boolean isRecord() {
+            return offset >= 0;
+        }
 
         @Override
         public String toString() {
-            return this == START ? "start" : topic + "@" + offset;
+            return isRecord() ? topic + "@" + offset : topic;
         }
     }
 
@@ -35,7 +43,8 @@ final class TaskHistory {
         private static final long serialVersionUID = 1;
     }
 
-    /// @param recordsToCrash under exactly-once, the thread that processes the record of this number fails after it
+    /// @param recordsToCrash under exactly-once, the thread that processes the record of this number fails after it;
+    ///     0 for none
     TaskHistory(boolean isExactlyOnce, int recordsToCrash) {
         this.isExactlyOnce = isExactlyOnce;
         this.recordsToCrash = recordsToCrash;
@@ -59,6 +68,8 @@ final class TaskHistory {
         public void init(ProcessorContext<Void, Void> given) {
             context = given;
             note(context.taskId(), Taken.START);
+            context.schedule(Duration.ofMillis(1), PunctuationType.STREAM_TIME,
+                    _ -> note(context.taskId(), Taken.PUNCTUATION));
         }
 
         @Override
@@ -71,18 +82,20 @@ final class TaskHistory {
     private synchronized void note(TaskId task, Taken taken) {
         List<Taken> its = byTask.computeIfAbsent(task, _ -> new ArrayList<>());
         // A record comes again if its transaction was aborted, and then the first time has not happened.
-        if (isExactlyOnce && taken != Taken.START) its.remove(taken);
-        its.add(taken);
-        if (isExactlyOnce && taken != Taken.START && --recordsToCrash == 0) throw new Crash();
+        if (isExactlyOnce && taken.isRecord()) its.remove(taken);
+        if (taken.isRecord() || its.isEmpty() || its.getLast() != taken) its.add(taken);
+        if (isExactlyOnce && taken.isRecord() && --recordsToCrash == 0) throw new Crash();
     }
 
     /// Whether a task has processed a record twice, and both times count.
     synchronized boolean hasRepeats() {
-        return byTask.values().stream().map(its -> its.stream().filter(each -> each != Taken.START).toList())
+        return byTask.values().stream().map(its -> its.stream().filter(Taken::isRecord).toList())
                 .anyMatch(records -> Set.copyOf(records).size() < records.size());
     }
 
     synchronized Map<TaskId, List<Taken>> byTask() {
-        return new TreeMap<>(byTask);
+        Map<TaskId, List<Taken>> copy = new TreeMap<>();
+        byTask.forEach((task, its) -> copy.put(task, List.copyOf(its)));
+        return copy;
     }
 }

@@ -75,7 +75,9 @@ final class TaskPlacement {
                 each -> (int) stateful.stream().filter(each::runs).count());
         Map<TaskId, Instance> wanted = new TreeMap<>();
         int[] counts = new int[shares.length];
-        for (AssignableTask task : stateful) {
+        // Who has too many keeps some of each sub-topology, for their work differs.
+        Comparator<AssignableTask> byPartition = Comparator.comparingInt(each -> each.id().partition());
+        for (AssignableTask task : stateful.stream().sorted(byPartition).toList()) {
             int holder = holder(task, counts, shares);
             if (holder < 0) continue;
             wanted.put(task.id(), instances.get(holder));

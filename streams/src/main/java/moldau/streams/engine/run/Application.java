@@ -14,6 +14,7 @@ import moldau.base.os.OsWorld;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Groups;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
@@ -26,10 +27,14 @@ import moldau.streams.engine.topology.TopologyDraft;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What all threads of one instance share: settings, topology, an administrator's connection, the
 /// state directory. All clients of the instance have one loop for their connections.
 final class Application implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Application.class);
+
     private final String id;
     private final String clientId;
     private final StreamsConfig config;
@@ -203,7 +208,22 @@ final class Application implements AutoCloseable {
         List<String> tags = settings.get(StreamsSettings.RACK_AWARE_ASSIGNMENT_TAGS);
         return new AssignmentRules(settings.get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG),
                 settings.get(StreamsSettings.MAX_WARMUP_REPLICAS),
-                settings.get(StreamsSettings.NUM_STANDBY_REPLICAS), tags == null ? List.of() : tags);
+                standbys(), tags == null ? List.of() : tags);
+    }
+
+    /// With `group.protocol=streams`, programs expect the group's setting on the brokers to say it.
+    private int standbys() {
+        int own = config.settings().get(StreamsSettings.NUM_STANDBY_REPLICAS);
+        if (!config.settings().get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) return own;
+        try {
+            return admin.configs(Admin.GROUP, id, List.of("streams.num.standby.replicas")).stream()
+                    .filter(each -> each.value() != null).mapToInt(each -> Integer.parseInt(each.value()))
+                    .reduce(own, Math::max);
+        } catch (Refused refused) {
+            LOG.warn("The settings of group {} cannot be read, so num.standby.replicas counts: {}", id,
+                    refused.getMessage());
+            return own;
+        }
     }
 
     long windowRetentionMs() {

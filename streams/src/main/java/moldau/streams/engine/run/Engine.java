@@ -100,7 +100,7 @@ public final class Engine {
         }
         if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) {
             LOG.warn("{} has group.protocol=streams, and runs on the classic protocol all the same: its instances"
-                    + " assign the tasks, by their own settings, and tools show it as a consumer group.", id);
+                    + " assign the tasks, and tools show it as a consumer group.", id);
         }
         this.threadCount = plan.subTopologies().isEmpty() ? 0 : settings.get(StreamsSettings.NUM_STREAM_THREADS);
         this.directory = new StateDirectory(Path.of(settings.get(StreamsSettings.STATE_DIR)), id, keepsState(plan),

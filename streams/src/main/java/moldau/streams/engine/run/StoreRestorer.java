@@ -209,10 +209,7 @@ final class StoreRestorer implements AutoCloseable {
     void leave(HeldTask held, StandbyUpdateListener.SuspendReason reason) {
         List<Replay> its = of(held);
         if (its.isEmpty()) return;
-        for (Replay each : its) {
-            replays.remove(each.changelog);
-            applied.remove(each.changelog);
-        }
+        for (Replay each : its) replays.remove(each.changelog);
         try {
             for (Replay each : its) {
                 if (each.isStandby) {
@@ -225,6 +222,7 @@ final class StoreRestorer implements AutoCloseable {
                 }
             }
         } finally {
+            for (Replay each : its) applied.remove(each.changelog);
             consumer.assign(replays.keySet());
         }
     }

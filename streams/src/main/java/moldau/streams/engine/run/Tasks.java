@@ -131,6 +131,7 @@ final class Tasks {
         TopologyPlan plan = application.planFor(active, standby);
         active.forEach((task, inputs) -> open(plan, task, inputs, Stage.RESTORING));
         standby.forEach((task, inputs) -> open(plan, task, inputs, Stage.STANDBY));
+        show();
         List<HeldTask> fresh = held.values().stream().filter(each -> !each.isPrepared).toList();
         if (!fresh.isEmpty()) prepare(plan, fresh);
         isWaiting = held.size() < active.size() + standby.size();
