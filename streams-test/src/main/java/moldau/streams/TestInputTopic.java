@@ -3,6 +3,7 @@ package moldau.streams;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.test.TestRecord;
 
@@ -19,10 +20,10 @@ public class TestInputTopic<K, V> {
     TestInputTopic(TopologyTestDriver driver, String topic, Serializer<K> keySerializer,
             Serializer<V> valueSerializer, Instant startTimestamp, Duration autoAdvance) {
         this.driver = driver;
-        this.topic = topic;
-        this.keySerializer = keySerializer;
-        this.valueSerializer = valueSerializer;
-        this.currentTime = startTimestamp;
+        this.topic = Objects.requireNonNull(topic, "topic is null");
+        this.keySerializer = Objects.requireNonNull(keySerializer, "keySerializer is null");
+        this.valueSerializer = Objects.requireNonNull(valueSerializer, "valueSerializer is null");
+        this.currentTime = Objects.requireNonNull(startTimestamp, "startTimestamp is null");
         this.advance = checked(autoAdvance);
     }
 

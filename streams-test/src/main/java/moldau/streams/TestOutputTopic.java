@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.test.TestRecord;
@@ -18,9 +19,9 @@ public class TestOutputTopic<K, V> {
     TestOutputTopic(TopologyTestDriver driver, String topic, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer) {
         this.driver = driver;
-        this.topic = topic;
-        this.keyDeserializer = keyDeserializer;
-        this.valueDeserializer = valueDeserializer;
+        this.topic = Objects.requireNonNull(topic, "topic is null");
+        this.keyDeserializer = Objects.requireNonNull(keyDeserializer, "keyDeserializer is null");
+        this.valueDeserializer = Objects.requireNonNull(valueDeserializer, "valueDeserializer is null");
     }
 
     public V readValue() {

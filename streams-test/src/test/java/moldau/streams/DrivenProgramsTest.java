@@ -168,6 +168,21 @@ class DrivenProgramsTest {
     }
 
     @Test
+    void aStoreOfRecentKeysHasRanges() {
+        builder.table("in", Materialized.as(Stores.lruMap("rows", 3)).withCachingDisabled());
+
+        try (TopologyTestDriver driver = driver()) {
+            for (String key : List.of("aa", "b", "ac", "ab")) input(driver, "in").pipeInput(key, "v");
+            KeyValueStore<String, String> store = driver.getKeyValueStore("rows");
+            List<String> keys = new ArrayList<>();
+            store.prefixScan("a", TEXT.serializer()).forEachRemaining(row -> keys.add(row.key));
+            store.reverseRange("ac", null).forEachRemaining(row -> keys.add(row.key));
+
+            assertEquals(List.of("ab", "ac", "b", "ac"), keys);
+        }
+    }
+
+    @Test
     void windowsAndGraceMayLastForEver() {
         Duration ten = Duration.ofMillis(10);
         KStream<String, String> in = builder.stream("in");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +25,30 @@ class EveryOperationTest {
             "KGroupedTable", "TimeWindowedKStream", "TimeWindowedKStream/sliding", "SessionWindowedKStream",
             "CogroupedKStream", "TimeWindowedCogroupedKStream", "TimeWindowedCogroupedKStream/sliding",
             "SessionWindowedCogroupedKStream");
+    private static final int STRICT = 8;
+    private static final Pattern GENERATED = Pattern.compile("[\\w-]*\\d{10}[\\w-]*");
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     @Test
     void namesAndNumbersAreThoseOfApacheKafkaStreams() throws Exception {
-        Map<String, String> expected = all("org.apache.kafka.streams.");
-        Map<String, String> found = all("moldau.streams.");
+        Map<String, String> expected = all("org.apache.kafka.streams.", 0, STRICT);
+        Map<String, String> found = all("moldau.streams.", 0, STRICT);
 
         expected.values().removeIf(text -> !text.startsWith("Topologies"));
         assertTrue(expected.size() > 1000, "Kafka Streams refuses most of the programs");
+        assertAlike(expected, found);
+    }
+
+    @Test
+    void theSameGeneratedNamesAreRefusedOnRequest() throws Exception {
+        Map<String, String> expected = all("org.apache.kafka.streams.", STRICT, STRICT + 4);
+        expected.values().removeIf(text -> !text.startsWith("["));
+
+        assertTrue(expected.size() > 400, "Kafka Streams takes most of the programs");
+        assertAlike(expected, all("moldau.streams.", STRICT, STRICT + 4));
+    }
+
+    private static void assertAlike(Map<String, String> expected, Map<String, String> found) {
         List<String> differing = expected.keySet().stream()
                 .filter(call -> !expected.get(call).equals(found.get(call))).toList();
         for (String call : differing) {
@@ -40,14 +56,16 @@ class EveryOperationTest {
         }
     }
 
-    private static Map<String, String> all(String library) throws ReflectiveOperationException {
+    /// By the call and the number of its variant, whose bits [Trial] reads.
+    private static Map<String, String> all(String library, int fromVariant, int toVariant)
+            throws ReflectiveOperationException {
         Map<String, String> texts = new TreeMap<>();
         for (String receiver : RECEIVERS) {
             for (Method method : new Trial(library, 0).type(receiver.split("/")[0]).getMethods()) {
                 if (method.getDeclaringClass() == Object.class || method.getName().matches("build|add.*|query.*")) {
                     continue;
                 }
-                for (int variant = 0; variant < 8; variant++) {
+                for (int variant = fromVariant; variant < toVariant; variant++) {
                     String call = receiver + "." + method.getName()
                             + Arrays.stream(method.getParameterTypes()).map(Class::getSimpleName).toList() + variant;
                     texts.put(call, new Trial(library, variant).text(receiver, method));
@@ -71,7 +89,18 @@ class EveryOperationTest {
             namesNodes = (variant & 1) != 0;
             namesStores = (variant & 2) != 0;
             isOptimized = (variant & 4) != 0;
-            builder = type("StreamsBuilder").getConstructor().newInstance();
+            builder = variant < STRICT ? type("StreamsBuilder").getConstructor().newInstance() : strictBuilder();
+        }
+
+        private Object strictBuilder() throws ReflectiveOperationException {
+            Object made = Class.forName(library + "StreamsConfig").getConstructor(Map.class).newInstance(Map.of(
+                    "application.id", "app", "bootstrap.servers", "none:1",
+                    "processing.exception.handler.global.enabled", true,
+                    "ensure.explicit.internal.resource.naming", true));
+            for (String around : List.of("TopologyConfig", "StreamsBuilder")) {
+                made = Class.forName(library + around).getConstructor(made.getClass()).newInstance(made);
+            }
+            return made;
         }
 
         Class<?> type(String name) throws ClassNotFoundException {
@@ -90,7 +119,10 @@ class EveryOperationTest {
                 Object topology = builder.getClass().getMethod("build", Properties.class).invoke(builder, settings);
                 return topology.getClass().getMethod("describe").invoke(topology).toString();
             } catch (InvocationTargetException thrown) {
-                return thrown.getCause().getClass().getSimpleName();
+                Throwable cause = thrown.getCause();
+                if (!cause.getClass().getSimpleName().equals("TopologyException")) return cause.toString();
+                return GENERATED.matcher(cause.getMessage()).results().map(MatchResult::group).distinct().sorted()
+                        .toList().toString();
             }
         }
 

@@ -43,9 +43,13 @@ final class Names {
     /// The name that was asked for, or a generated one. Here a number is taken only if it is
     /// needed.
     String store(Materialized<?, ?, ?> asked, String prefix) {
+        return store(asked, prefix, asked.loggingEnabled());
+    }
+
+    String store(Materialized<?, ?, ?> asked, String prefix, boolean isLogged) {
         if (asked.storeName() != null) return asked.storeName();
         String name = store(prefix);
-        generatedStore(name, asked.loggingEnabled());
+        generatedStore(name, isLogged);
         return name;
     }
 

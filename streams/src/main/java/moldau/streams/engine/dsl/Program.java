@@ -63,8 +63,8 @@ public final class Program {
     public <K, V> KTable<K, V> table(
             String topic, Consumed<K, V> consumed,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        Source<K, V> source = new Source<>(graph, topic, consumed, materialized);
-        GraphStep step = source.read(false);
+        Source<K, V> source = new Source<>(graph, topic, consumed, materialized, false);
+        GraphStep step = source.read();
         return new TableFlow<>(new GraphPlace<>(graph, step, source.worker, Set.of(source.reader),
                 source.keySerde, source.valueSerde), materialized.storeName(), source.rows);
     }
@@ -73,14 +73,14 @@ public final class Program {
     public <K, V> GlobalKTable<K, V> globalTable(
             String topic, Consumed<K, V> consumed,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        Source<K, V> source = new Source<>(graph, topic, consumed, materialized);
+        Source<K, V> source = new Source<>(graph, topic, consumed, materialized, true);
         if (source.rows.isVersioned() && !graph.settings().hasFormerNames()) {
             throw new TopologyException("The global table of " + topic + " cannot keep versions: it has no time in"
                     + " common with the streams that are joined with it. Give it another store, or use table().");
         }
         source.rows.store().withLoggingDisabled();
         source.rows.lookups();
-        source.read(true);
+        source.read();
         return new GlobalTable<>(source.rows.store().name(), materialized.storeName());
     }
 
@@ -94,19 +94,21 @@ public final class Program {
         private final SourceRows<K, V> rows;
         private final String reader;
         private final String worker;
+        private final boolean isGlobal;
 
         private Source(
                 Graph graph, String topic, Consumed<K, V> asked,
-                Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
+                Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized, boolean isGlobal) {
             Objects.requireNonNull(topic, "topic is null");
             Objects.requireNonNull(asked, "consumed is null");
             Objects.requireNonNull(materialized, "materialized is null");
             this.graph = graph;
             this.topic = topic;
+            this.isGlobal = isGlobal;
             this.keySerde = first(asked.keySerde(), materialized.keySerde());
             this.valueSerde = first(asked.valueSerde(), materialized.valueSerde());
             this.consumed = asked.withKeySerde(keySerde).withValueSerde(valueSerde);
-            String store = graph.names.store(materialized, topic + "-");
+            String store = graph.names.store(materialized, topic + "-", materialized.loggingEnabled() && !isGlobal);
             this.reader = graph.names.suffixed(asked.name(), "-source", "KSTREAM-SOURCE-");
             this.worker = graph.names.processor(asked.name(), "KTABLE-SOURCE-");
             this.rows = new SourceRows<>(
@@ -114,7 +116,7 @@ public final class Program {
                     materialized.storeName() != null);
         }
 
-        private GraphStep read(boolean isGlobal) {
+        private GraphStep read() {
             return graph.add(graph.root,
                     new TableSource(reader, worker, topic, consumed, rows, isGlobal).step());
         }

@@ -1,9 +1,13 @@
 package moldau.streams.engine.store;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
@@ -77,7 +81,9 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
 
     @Override
     public byte[] delete(Bytes key) {
-        return set(key, null);
+        byte[] before = set(key, null);
+        if (context != null) context.advance(progress);
+        return before;
     }
 
     @Override
@@ -87,12 +93,38 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
-        throw new UnsupportedOperationException("A store of Stores.lruMap() has no ranges.");
+        return range(from, to, true, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseRange(Bytes from, Bytes to) {
+        return range(from, to, true, true);
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> all() {
-        throw new UnsupportedOperationException("A store of Stores.lruMap() cannot be listed.");
+        return range(null, null, true, false);
+    }
+
+    @Override
+    public KeyValueIterator<Bytes, byte[]> reverseAll() {
+        return range(null, null, true, true);
+    }
+
+    @Override
+    public <PS extends Serializer<P>, P> KeyValueIterator<Bytes, byte[]> prefixScan(P prefix, PS prefixKeySerializer) {
+        Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
+        return range(from, Ranges.after(from), false, false);
+    }
+
+    /// A sorted copy, as the entries lie in the order of their use. To be listed is no use.
+    private synchronized KeyValueIterator<Bytes, byte[]> range(
+            Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (Ranges.isEmpty(from, to)) return new StoreEntries<>(Collections.emptyIterator());
+        NavigableMap<Bytes, byte[]> part = new TreeMap<>(entries);
+        if (from != null) part = part.tailMap(from, true);
+        if (to != null) part = part.headMap(to, toIncluded);
+        return StoreEntries.of((backwards ? part.descendingMap() : part).entrySet().iterator());
     }
 
     @Override

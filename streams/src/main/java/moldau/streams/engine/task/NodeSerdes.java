@@ -4,7 +4,9 @@ import moldau.client.common.config.ConfigException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.StreamsConfig;
 import moldau.streams.engine.store.TakesDefaults;
+import moldau.streams.errors.StreamsException;
 
 /// Finds serializers and deserializers for nodes: their own, or the application's.
 record NodeSerdes(StreamTask task, String node) {
@@ -32,8 +34,9 @@ record NodeSerdes(StreamTask task, String node) {
         Serde<?> serde = isKey ? task.stores.keySerde() : task.stores.valueSerde();
         if (serde != null) return serde;
         String kind = isKey ? "key" : "value";
-        throw new ConfigException("Failed to initialize " + kind + " serdes for node " + node
-                + ". Please specify a " + kind + " serde for it, or set default." + kind
-                + ".serde.");
+        String setting = isKey ? StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG
+                : StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG;
+        throw new StreamsException("Node " + node + " has no serde for its " + kind + "s. Give it one, or set "
+                + setting + ".", new ConfigException(setting + " is not set."));
     }
 }

@@ -54,8 +54,8 @@ final class ProcessorStep extends TaskStep {
         } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
             throw already;
         } catch (ClassCastException wrongTypes) {
-            throw new Failed("A class did not fit in processor " + name + ". Do its input types"
-                    + " match what the serdes read? It was given a key of type "
+            throw new Failed("A ClassCastException in processor " + name + ". Do its input types"
+                    + " match what the Serdes above it read? It was given a key of type "
                     + Failures.type(record.key()) + " and a value of type "
                     + Failures.type(record.value()) + ".", wrongTypes);
         } catch (RuntimeException thrown) {
