@@ -16,7 +16,7 @@ public record ConfigEntry(
     }
 
     public ConfigEntry {
-        Objects.requireNonNull(name, "name should not be null");
+        Objects.requireNonNull(name, "A config needs a name.");
     }
 
     public boolean isDefault() {

@@ -18,10 +18,7 @@ public class ListOffsetsResult {
 
     /// @throws IllegalArgumentException if the partition was not asked for
     public KafkaFuture<ListOffsetsResultInfo> partitionResult(TopicPartition partition) {
-        KafkaFuture<ListOffsetsResultInfo> future = futures.get(partition);
-        if (future != null) return future;
-        throw new IllegalArgumentException(
-                "List Offsets for partition \"" + partition + "\" was not attempted");
+        return Answers.asked(futures, partition);
     }
 
     public KafkaFuture<Map<TopicPartition, ListOffsetsResultInfo>> all() {

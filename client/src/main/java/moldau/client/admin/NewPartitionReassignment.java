@@ -7,7 +7,7 @@ public record NewPartitionReassignment(List<Integer> targetReplicas) {
     public NewPartitionReassignment {
         if (targetReplicas.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Cannot create a new partition reassignment without any replicas");
+                    "A partition needs at least one broker to move to.");
         }
         targetReplicas = List.copyOf(targetReplicas);
     }

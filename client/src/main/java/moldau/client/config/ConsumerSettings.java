@@ -53,7 +53,7 @@ public final class ConsumerSettings {
                     .note("Bytes a fetch waits for."));
     public static final Setting<String> GROUP_ID =
             TABLE.add(ofString(ClientKeys.GROUP_ID).high()
-                    .note("The group this consumer belongs to."));
+                    .note("With whom it shares partitions and committed offsets."));
     public static final Setting<String> GROUP_INSTANCE_ID =
             TABLE.add(ofString(ClientKeys.GROUP_INSTANCE_ID).nonEmpty()
                     .note("The name under which a member keeps its place over a restart."));

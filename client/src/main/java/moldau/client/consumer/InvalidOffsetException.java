@@ -8,7 +8,7 @@ import moldau.client.common.KafkaException;
 public abstract class InvalidOffsetException extends KafkaException {
     private static final long serialVersionUID = 1L;
 
-    protected InvalidOffsetException(String message) {
+    public InvalidOffsetException(String message) {
         super(message);
     }
 

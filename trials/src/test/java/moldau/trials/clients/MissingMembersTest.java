@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
@@ -21,18 +21,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.Test;
 
 /// What programs find in Apache Kafka's client and not in ours is in `missing.tsv`, with the reason. It is looked for
-/// in producer, consumer and admin, and in whatever of `common` their members speak of. Deprecated members may be
-/// missing without a word.
+/// in all packages of producer, consumer, admin and `common` that Kafka promises, and in whatever their members speak
+/// of. A member counts as there if a compiled program would find it: by name, parameters and type, deprecated or not.
 class MissingMembersTest {
     private static final String APACHES = "org.apache.kafka.";
-    private static final List<String> BEGINNINGS = List.of(
-            "clients/producer/", "clients/consumer/", "clients/admin/", "common/errors/", "common/serialization/",
-            "common/header/");
+    private static final Pattern PROMISED = Pattern.compile("org/apache/kafka/(clients/(producer|consumer|admin)"
+            + "|common(/(acl|config|config/provider|config/types|errors|header|metrics|metrics/stats|quota|resource"
+            + "|serialization|security/(auth|oauthbearer|plain|scram|token/delegation)))?)/[\\w$]+\\.class");
+    private static final Pattern INNER = Pattern.compile("\\.internals?\\.|LogContext|jose4j"
+            + "|kafka\\.common\\.(message|protocol|requests)\\.|kafka\\.clients\\.[A-Z]");
 
     private final Set<String> missing = new TreeSet<>();
     private final Set<Class<?>> seen = new TreeSet<>((one, two) -> one.getName().compareTo(two.getName()));
@@ -54,9 +58,9 @@ class MissingMembersTest {
         assertEquals("", String.join("\n", needless), "in missing.tsv, but not missing");
     }
 
-    /// An entry that ends with a star is about all that begins so.
+    /// A star in an entry stands for anything.
     private static boolean isMeant(String entry, String name) {
-        return entry.endsWith("*") ? name.startsWith(entry.substring(0, entry.length() - 1)) : entry.equals(name);
+        return name.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q"));
     }
 
     private static Map<String, String> listed() throws IOException {
@@ -75,8 +79,7 @@ class MissingMembersTest {
         Path jar = Path.of(KafkaProducer.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         try (JarFile file = new JarFile(jar.toFile())) {
             return Collections.list(file.entries()).stream().map(entry -> entry.getName())
-                    .filter(name -> name.endsWith(".class") && !name.contains("-info"))
-                    .filter(name -> BEGINNINGS.stream().anyMatch(each -> name.startsWith("org/apache/kafka/" + each)))
+                    .filter(PROMISED.asMatchPredicate())
                     .<Class<?>>map(name -> load(name.replace('/', '.').replace(".class", ""))).toList();
         }
     }
@@ -96,55 +99,71 @@ class MissingMembersTest {
     }
 
     private static boolean isOffered(Class<?> type) {
-        if (type.getName().contains(".internals.")) return false;
+        if (INNER.matcher(type.getName()).find()) return false;
         for (Class<?> each = type; each != null; each = each.getEnclosingClass()) {
-            boolean isOffered = Modifier.isPublic(each.getModifiers()) && !each.isAnonymousClass()
-                    && !each.isAnnotationPresent(Deprecated.class);
-            if (!isOffered) return false;
+            if (!Modifier.isPublic(each.getModifiers()) || each.isAnonymousClass()) return false;
         }
         return true;
     }
 
-    private static boolean isOffered(int modifiers, AnnotatedElement member) {
-        return Modifier.isPublic(modifiers) && !member.isAnnotationPresent(Deprecated.class);
+    /// What is protected counts where a program can have a subclass.
+    private static boolean isOffered(Member member) {
+        int modifiers = member.getModifiers();
+        return !member.isSynthetic() && (Modifier.isPublic(modifiers)
+                || Modifier.isProtected(modifiers) && !Modifier.isFinal(member.getDeclaringClass().getModifiers()));
     }
 
-    /// Where parts of ours go that are no part of the promise, nobody looks for members of theirs either.
-    private static boolean isInner(Executable member) {
-        return Arrays.stream(member.getParameterTypes()).anyMatch(each -> each.getName().startsWith(APACHES)
-                && !isOffered(each) || each.getName().contains("kafka.common.message."));
+    /// Nobody looks for members that take or give what is no part of the promise.
+    private static boolean isInner(Class<?>... types) {
+        return Arrays.stream(types).anyMatch(each -> each.getName().startsWith("org.") && !isOffered(each));
     }
 
     private void compare(Class<?> type) {
         Class<?> twin = load(twinName(type));
-        if (twin == null || !Modifier.isPublic(twin.getModifiers())) {
+        if (twin == null || !Modifier.isPublic(twin.getModifiers()) || twin.isInterface() != type.isInterface()) {
             missing.add(name(type));
             return;
         }
+        List<Class<?>> lineage = lineage(twin).toList();
+        lineage(type).filter(MissingMembersTest::isOffered)
+                .filter(each -> lineage.stream().noneMatch(other -> other.getName().equals(twinName(each))))
+                .forEach(each -> missing.add(name(type) + " as " + each.getSimpleName()));
         for (Constructor<?> each : type.getDeclaredConstructors()) {
-            if (!isOffered(each.getModifiers(), each) || each.isSynthetic() || isInner(each)) continue;
+            if (!isOffered(each) || isInner(each.getParameterTypes())) continue;
             meetAll(each.getParameterTypes());
-            if (Arrays.stream(twin.getConstructors()).noneMatch(other -> isTwin(each, other))) {
+            if (Arrays.stream(twin.getDeclaredConstructors()).noneMatch(other -> isTwin(each, other))) {
                 missing.add(name(type) + "." + text("new", each));
             }
         }
-        for (Method each : type.getDeclaredMethods()) {
-            if (!isOffered(each.getModifiers(), each) || each.isSynthetic() || isInner(each)) continue;
-            if (Set.of("equals", "hashCode", "toString").contains(each.getName())) continue;
+        List<Method> methods = lineage.stream().flatMap(each -> Arrays.stream(each.getDeclaredMethods())).toList();
+        for (Method each : methods(type)) {
+            if (!isOffered(each) || isInner(each.getParameterTypes()) || isInner(each.getReturnType())) continue;
             meet(each.getReturnType());
             meetAll(each.getParameterTypes());
-            if (Arrays.stream(twin.getMethods()).noneMatch(
-                    other -> other.getName().equals(each.getName()) && isTwin(each, other))) {
+            if (methods.stream().noneMatch(other -> other.getName().equals(each.getName()) && isTwin(each, other)
+                    && other.getReturnType().getName().equals(twinName(each.getReturnType())))) {
                 missing.add(name(type) + "." + text(each.getName(), each));
             }
         }
-        for (Field each : type.getDeclaredFields()) {
-            if (!isOffered(each.getModifiers(), each) || each.isSynthetic()) continue;
+        for (Field each : type.getFields()) {
+            if (each.getDeclaringClass() != type || isInner(each.getType())) continue;
             meet(each.getType());
-            if (Arrays.stream(twin.getFields()).noneMatch(other -> other.getName().equals(each.getName()))) {
+            if (Arrays.stream(twin.getFields()).noneMatch(other -> other.getName().equals(each.getName())
+                    && other.getType().getName().equals(twinName(each.getType())))) {
                 missing.add(name(type) + "." + each.getName());
             }
         }
+    }
+
+    private static List<Method> methods(Class<?> type) {
+        return Arrays.stream(type.getDeclaredMethods())
+                .filter(each -> !Set.of("equals", "hashCode", "toString").contains(each.getName())).toList();
+    }
+
+    /// The type and all that it extends or implements.
+    private static Stream<Class<?>> lineage(Class<?> type) {
+        return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
+                Arrays.stream(type.getInterfaces())).flatMap(MissingMembersTest::lineage));
     }
 
     private void meetAll(Class<?>[] types) {
@@ -152,7 +171,10 @@ class MissingMembersTest {
     }
 
     private static boolean isTwin(Executable theirs, Executable ours) {
-        return Arrays.equals(Arrays.stream(theirs.getParameterTypes()).map(MissingMembersTest::twinName).toArray(),
+        int access = Modifier.isPublic(theirs.getModifiers()) ? Modifier.PUBLIC : Modifier.PUBLIC | Modifier.PROTECTED;
+        return (ours.getModifiers() & access) != 0
+                && Modifier.isStatic(theirs.getModifiers()) == Modifier.isStatic(ours.getModifiers())
+                && Arrays.equals(Arrays.stream(theirs.getParameterTypes()).map(MissingMembersTest::twinName).toArray(),
                 Arrays.stream(ours.getParameterTypes()).map(Class::getName).toArray());
     }
 

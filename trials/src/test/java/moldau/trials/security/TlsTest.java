@@ -2,26 +2,38 @@ package moldau.trials.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import javax.net.ssl.SSLEngine;
+import moldau.base.Endpoint;
+import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Settings;
 import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.TlsEngines;
+import moldau.base.tls.TlsIdentity;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.common.security.auth.SslEngineFactory;
 import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
 import org.apache.kafka.clients.admin.Admin;
@@ -102,6 +114,62 @@ class TlsTest {
             var failed = assertThrows(Refused.class, admin::topics);
             assertTrue(failed.getMessage().contains("its certificate was issued by nobody in our truststore"),
                     failed.getMessage());
+        }
+    }
+
+    /// Takes its engines from what the program has put among the settings, as Spring's does.
+    public static final class LentEngines implements SslEngineFactory {
+        private TlsEngines engines;
+
+        @Override
+        public void configure(Map<String, ?> configs) {
+            engines = (TlsEngines) configs.get("engines");
+        }
+
+        @Override
+        public SSLEngine createClientSslEngine(String host, int port, String nameCheck) {
+            assertEquals("https", nameCheck);
+            return engines.connecting(new Endpoint(host, port));
+        }
+
+        @Override
+        public SSLEngine createServerSslEngine(String host, int port) {
+            return engines.accepting(new Endpoint(host, port));
+        }
+
+        @Override
+        public boolean shouldBeRebuilt(Map<String, Object> next) {
+            return false;
+        }
+
+        @Override
+        public Set<String> reconfigurableConfigs() {
+            return Set.of();
+        }
+
+        @Override
+        public KeyStore keystore() {
+            return null;
+        }
+
+        @Override
+        public KeyStore truststore() {
+            return null;
+        }
+
+        @Override
+        public void close() {
+        }
+    }
+
+    @Test
+    void aProgramsOwnFactorySaysWhomItTrusts() throws Exception {
+        TlsEngines engines = TlsIdentity.read(Settings.parse(SecuritySettings.TABLE, pems.trust()).orThrow(),
+                file -> assertDoesNotThrow(() -> Files.readAllBytes(Path.of(file))),
+                        TlsIdentity.ClientCertificate.NONE);
+        try (var admin = moldau.client.admin.Admin.create(Map.of("bootstrap.servers", bootstrap,
+                "security.protocol", "SSL", "ssl.engine.factory.class", LentEngines.class, "engines", engines))) {
+            assertEquals(1, admin.describeCluster().nodes().get().size());
         }
     }
 

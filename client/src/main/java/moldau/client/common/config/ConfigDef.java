@@ -493,7 +493,7 @@ public class ConfigDef {
     /// A text with at least one character, all of them printable, or null.
     public static class NonEmptyStringWithoutControlChars extends DescribedValidator implements Validator {
         public NonEmptyStringWithoutControlChars() {
-            super("non-empty string without ISO control characters", ValueChecks::printable);
+            super("a text of printable characters", ValueChecks::printable);
         }
 
         public static NonEmptyStringWithoutControlChars nonEmptyStringWithoutControlChars() {

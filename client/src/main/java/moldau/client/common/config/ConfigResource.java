@@ -7,8 +7,8 @@ import java.util.Objects;
 /// @param name empty for the defaults of all of its type
 public record ConfigResource(Type type, String name) {
     public ConfigResource {
-        Objects.requireNonNull(type, "type should not be null");
-        Objects.requireNonNull(name, "name should not be null");
+        Objects.requireNonNull(type, "A resource needs a type.");
+        Objects.requireNonNull(name, "A resource needs a name; that of the default is empty.");
     }
 
     public boolean isDefault() {

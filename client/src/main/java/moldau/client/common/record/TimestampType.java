@@ -23,7 +23,7 @@ public enum TimestampType {
                 return type;
             }
         }
-        throw new NoSuchElementException("Invalid timestamp type " + name
+        throw new NoSuchElementException("No type of timestamps is named " + name
                 + ": it is CreateTime or LogAppendTime");
     }
 

@@ -37,6 +37,7 @@ public final class ClientRegistry implements AutoCloseable {
     private static final String CLIENT_ID_TAG = "client-id";
 
     private final Metrics metrics;
+    private final Time time;
 
     /// A registry whose metrics all have the tag `client-id`, and the group `app-info`.
     ///
@@ -54,6 +55,7 @@ public final class ClientRegistry implements AutoCloseable {
     /// @param tags what all its metrics have
     public ClientRegistry(String namespace, String clientId, Map<String, String> tags, Map<String, ?> settings,
             Time time) {
+        this.time = time;
         var values = new HashMap<String, Object>(settings);
         values.put(ConnectionSettings.CLIENT_ID.key(), clientId);
         values.putIfAbsent(ConnectionSettings.METRIC_REPORTERS.key(), JmxReporter.class);
@@ -78,7 +80,7 @@ public final class ClientRegistry implements AutoCloseable {
 
     /// @param tags names and values, in turns
     public MetricGroup group(String name, String... tags) {
-        return new MetricGroup(metrics, name, tags);
+        return new MetricGroup(metrics, time, name, tags);
     }
 
     /// Lets a plug-in that is [Monitorable] add metrics of its own.

@@ -9,15 +9,18 @@ import moldau.client.common.metrics.Gauge;
 import moldau.client.common.metrics.Measurable;
 import moldau.client.common.metrics.MetricValueProvider;
 import moldau.client.common.metrics.Metrics;
+import moldau.client.common.utils.Time;
 
 /// Metrics that share a group and tags, as those of one MBean do. What they read must be safe to read from any thread.
 public final class MetricGroup {
     private final Metrics metrics;
+    private final Time time;
     private final String group;
     private final String[] tags;
     private final List<MetricName> names = new CopyOnWriteArrayList<>();
 
-    MetricGroup(Metrics metrics, String group, String... tags) {
+    MetricGroup(Metrics metrics, Time time, String group, String... tags) {
+        this.time = time;
         this.metrics = metrics;
         this.group = group;
         this.tags = tags;
@@ -44,12 +47,12 @@ public final class MetricGroup {
 
     /// By how much a counter has grown a second, recently.
     public MetricGroup rate(String name, String description, DoubleSupplier counter) {
-        return add(name, description, new RecentGrowth(counter, null));
+        return add(name, description, new RecentGrowth(counter, null, time.milliseconds()));
     }
 
     /// How much one counter has recently grown for each step of another: bytes a request. NaN if there was no step.
     public MetricGroup average(String name, String description, DoubleSupplier sum, DoubleSupplier count) {
-        return add(name, description, new RecentGrowth(sum, count));
+        return add(name, description, new RecentGrowth(sum, count, time.milliseconds()));
     }
 
     /// A name that is taken keeps its metric.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.DoubleSupplier;
 import moldau.client.common.metrics.Measurable;
 import moldau.client.common.metrics.MetricConfig;
-import moldau.client.common.utils.Time;
 
 /// How a counter has grown over the last windows, by the second or by the steps of another counter.
 ///
@@ -21,10 +20,10 @@ final class RecentGrowth implements Measurable {
     private record CounterReading(long atMs, double count, double steps) {}
 
     /// @param steps null for seconds
-    RecentGrowth(DoubleSupplier counter, DoubleSupplier steps) {
+    RecentGrowth(DoubleSupplier counter, DoubleSupplier steps, long nowMs) {
         this.counter = counter;
         this.steps = steps;
-        readings.add(new CounterReading(Time.SYSTEM.milliseconds(), 0, 0));
+        readings.add(new CounterReading(nowMs, 0, 0));
     }
 
     @Override
