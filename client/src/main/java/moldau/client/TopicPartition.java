@@ -4,6 +4,9 @@ import java.io.Serializable;
 
 /// A partition of a topic, named.
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition>, Serializable {
+    /// That of Apache's class, so that each reads what the other has put into a checkpoint.
+    private static final long serialVersionUID = -613627415771699627L;
+
     @Override
     public int compareTo(TopicPartition other) {
         int order = topic.compareTo(other.topic);

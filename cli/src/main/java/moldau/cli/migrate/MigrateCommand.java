@@ -127,7 +127,7 @@ public final class MigrateCommand {
         if (!foreign.isEmpty()) {
             terminal.out().println();
             terminal.out().println("Of libraries that implement Apache's interfaces, and so do not fit these imports.");
-            terminal.out().println("Keep Apache's imports, and exchange the dependency for moldau-kafka-clients:");
+            terminal.out().println("A program that needs them has to keep Apache's imports:");
             for (String each : foreign) terminal.out().println("  " + each);
         }
         if (!builds.isEmpty()) {

@@ -315,11 +315,12 @@ public final class Links implements AutoCloseable {
         throw new Unreachable(last == null ? "no bootstrap server given" : last.getMessage());
     }
 
-    /// The bootstrap servers, then the other brokers that have been heard of: a client outlives the former.
+    /// The bootstrap servers, then the other brokers that have been heard of: a client outlives the former. One that
+    /// may not begin anew keeps to the latter, since the old addresses may be another cluster's by now.
     private List<Endpoint> entrances() {
         MetadataResponse known = brokers;
         if (known == null) return bootstrap;
-        var all = new LinkedHashSet<>(bootstrap);
+        var all = new LinkedHashSet<>(patience.beginsAnew() || known.brokers().isEmpty() ? bootstrap : List.of());
         for (var each : known.brokers()) all.add(new Endpoint(each.host(), each.port()));
         return List.copyOf(all);
     }

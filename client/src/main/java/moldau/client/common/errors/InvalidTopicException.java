@@ -7,7 +7,7 @@ public class InvalidTopicException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 
     /// Not part of what is serialized: only the message travels.
-    private final transient Set<String> invalidTopics;
+    private final Set<String> invalidTopics;
 
     public InvalidTopicException() {
         this.invalidTopics = Set.of();

@@ -7,7 +7,7 @@ import moldau.client.TopicPartition;
 public class RecordTooLargeException extends ApiException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Map<TopicPartition, Long> recordTooLargePartitions;
+    private final Map<TopicPartition, Long> recordTooLargePartitions;
 
     public RecordTooLargeException() {
         this.recordTooLargePartitions = Map.of();

@@ -6,7 +6,7 @@ import java.util.Set;
 public class TopicAuthorizationException extends AuthorizationException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Set<String> unauthorizedTopics;
+    private final Set<String> unauthorizedTopics;
 
     public TopicAuthorizationException(String message) {
         this(message, Set.of());

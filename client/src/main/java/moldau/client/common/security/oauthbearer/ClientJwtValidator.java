@@ -52,7 +52,7 @@ public class ClientJwtValidator implements JwtValidator {
     }
 
     private static Map<String, Object> claims(String token) {
-        String[] parts = token.split("\\.", -1);
+        String[] parts = String.valueOf(token).split("\\.", -1);
         if (parts.length != 3) throw new JwtValidatorException("A JWT has three parts, with dots between them.");
         try {
             return JsonValue.object(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
