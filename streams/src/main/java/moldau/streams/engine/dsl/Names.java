@@ -92,7 +92,12 @@ final class Names {
     /// Notes a store that the program did not name.
     void generatedStore(String name, boolean isLogged) {
         generated("stores", name);
-        if (isLogged) generated("changelogs", name + "-changelog");
+        if (isLogged) generatedChangelog(name);
+    }
+
+    /// Notes the changelog of a store that the program did not name.
+    void generatedChangelog(String store) {
+        generated("changelogs", store + "-changelog");
     }
 
     /// Notes a repartition topic that the program did not name.

@@ -202,7 +202,7 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
         String store = asked.name() != null
                 ? asked.name() + "-store" : at.names().store("KTABLE-SUPPRESS-");
         SuppressedRows<K, V> made = SuppressedRows.of(asked, at, rows, store);
-        if (asked.name() == null && made.isLogged()) at.names().generatedStore(store, true);
+        if (asked.name() == null && made.isLogged()) at.names().generatedChangelog(store);
         GraphStep step = at.graph().add(at.step(), new GraphStep(name, made.part(name)));
         return new TableFlow<>(
                 new GraphPlace<>(at.graph(), step, name, at.sources(), at.keySerde(), at.valueSerde()), null, made);
