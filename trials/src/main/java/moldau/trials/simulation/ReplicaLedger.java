@@ -24,8 +24,8 @@ final class ReplicaLedger implements Witness {
     /// Machines that may lack what they held: the budget lets one forget.
     private final IntPredicate excused;
     private final Map<String, Platter> platters = new HashMap<>();
-    /// High watermarks by machine and partition.
-    private final Map<Known, Long> known = new HashMap<>();
+    /// What each machine's latest life holds.
+    private final Map<Known, Partition> known = new HashMap<>();
     /// The highest any leader came to.
     private final Map<LogId, Long> ends = new HashMap<>();
     private final Map<Led, SimWorld> leaders = new HashMap<>();
@@ -47,7 +47,7 @@ final class ReplicaLedger implements Witness {
         var name = new TopicPartition(partition.name().topic(), partition.name().partition());
         SimHost by = stage.universe().acting();
         var log = new LogId(partition.topicId(), name.partition());
-        known.put(new Known(by.name(), log), a);
+        known.put(new Known(by.name(), log), partition);
         if (what.equals("leads")) {
             SimWorld before = leaders.putIfAbsent(new Led(log, b), by.life());
             stage.verdict().check(before == null || before == by.life(), "I15", by + " leads " + name + " in epoch "
@@ -63,9 +63,11 @@ final class ReplicaLedger implements Witness {
         }
     }
 
-    /// The high watermark that a machine knows.
+    /// The high watermark that a machine knows. Looked up, for it also moves untold: when a log begins anew at its
+    /// leader's start.
     long known(Machine machine, LogId log) {
-        return known.getOrDefault(new Known(machine.host().name(), log), 0L);
+        Partition held = known.get(new Known(machine.host().name(), log));
+        return held == null ? 0 : held.log().highWatermark();
     }
 
     /// The highest offset before which any leader took a log for committed.
