@@ -12,12 +12,15 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.GroupBytes;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.message.AlterShareGroupOffsetsResponse;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.DeleteShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeGroupsRequest;
 import moldau.wire.message.DescribeGroupsResponse;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
@@ -31,6 +34,7 @@ import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// Consumer groups as an administrator sees them. Every method blocks, as in [Admin].
 public final class Groups {
@@ -43,6 +47,11 @@ public final class Groups {
 
     Groups(Links links) {
         this.links = links;
+    }
+
+    /// What only share groups have.
+    public ShareGroups shares() {
+        return new ShareGroups(this);
     }
 
     /// All groups of all brokers, by name.
@@ -177,7 +186,7 @@ public final class Groups {
     }
 
     /// What an answer says of the one group that was asked for.
-    private static <R> R only(String group, List<R> rows, Function<R, String> name) {
+    static <R> R only(String group, List<R> rows, Function<R, String> name) {
         for (R each : rows) {
             if (name.apply(each).equals(group)) return each;
         }
@@ -309,7 +318,7 @@ public final class Groups {
     }
 
     /// Asks the coordinator, and again where that has moved or has only just begun.
-    private <A extends Response> A ask(
+    <A extends Response> A ask(
             String group, Request request, short versionMax, Class<A> type) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
@@ -332,6 +341,11 @@ public final class Groups {
                     first(it.groups(), ConsumerGroupDescribeResponse.Group::errorCode);
             case OffsetFetchResponse it -> first(it.groups(), OffsetFetchResponse.Group::errorCode);
             case DeleteGroupsResponse it -> first(it.results(), DeleteGroupsResponse.Group::errorCode);
+            case ShareGroupDescribeResponse it -> first(it.groups(), ShareGroupDescribeResponse.Group::errorCode);
+            case DescribeShareGroupOffsetsResponse it ->
+                    first(it.groups(), DescribeShareGroupOffsetsResponse.Group::errorCode);
+            case AlterShareGroupOffsetsResponse it -> it.errorCode();
+            case DeleteShareGroupOffsetsResponse it -> it.errorCode();
             case OffsetDeleteResponse it -> it.errorCode();
             case LeaveGroupResponse it -> it.errorCode();
             case OffsetCommitResponse it -> first(it.topics(), topic ->

@@ -184,6 +184,35 @@ public class ForwardingAdmin implements Admin {
     }
 
     @Override
+    public DescribeShareGroupsResult describeShareGroups(
+            Collection<String> groupIds, DescribeShareGroupsOptions options) {
+        return admin.describeShareGroups(groupIds, options);
+    }
+
+    @Override
+    public ListShareGroupOffsetsResult listShareGroupOffsets(
+            Map<String, ListShareGroupOffsetsSpec> groupSpecs, ListShareGroupOffsetsOptions options) {
+        return admin.listShareGroupOffsets(groupSpecs, options);
+    }
+
+    @Override
+    public AlterShareGroupOffsetsResult alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
+        return admin.alterShareGroupOffsets(groupId, offsets, options);
+    }
+
+    @Override
+    public DeleteShareGroupOffsetsResult deleteShareGroupOffsets(
+            String groupId, Set<String> topics, DeleteShareGroupOffsetsOptions options) {
+        return admin.deleteShareGroupOffsets(groupId, topics, options);
+    }
+
+    @Override
+    public DeleteShareGroupsResult deleteShareGroups(Collection<String> groupIds, DeleteShareGroupsOptions options) {
+        return admin.deleteShareGroups(groupIds, options);
+    }
+
+    @Override
     public ElectLeadersResult electLeaders(
             ElectionType electionType, Set<TopicPartition> partitions, ElectLeadersOptions options) {
         return admin.electLeaders(electionType, partitions, options);

@@ -41,6 +41,7 @@ public class KafkaAdminClient extends AdminClient {
     private final TopicCalls topicCalls;
     private final ConfigCalls configCalls;
     private final GroupCalls groupCalls;
+    private final ShareGroupCalls shareGroupCalls;
     private final ReplicaCalls replicaCalls;
     private final ClusterCalls clusterCalls;
     private final AccessCalls accessCalls;
@@ -78,6 +79,7 @@ public class KafkaAdminClient extends AdminClient {
         topicCalls = new TopicCalls(engine, questions);
         configCalls = new ConfigCalls(engine, questions);
         groupCalls = new GroupCalls(engine, questions);
+        shareGroupCalls = new ShareGroupCalls(engine, questions);
         replicaCalls = new ReplicaCalls(engine, questions);
         clusterCalls = new ClusterCalls(engine, questions);
         accessCalls = new AccessCalls(engine, questions);
@@ -251,6 +253,35 @@ public class KafkaAdminClient extends AdminClient {
     public DeleteStreamsGroupsResult deleteStreamsGroups(
             Collection<String> groupIds, DeleteStreamsGroupsOptions options) {
         return groupCalls.deleteStreamsGroups(groupIds, options);
+    }
+
+    @Override
+    public DescribeShareGroupsResult describeShareGroups(
+            Collection<String> groupIds, DescribeShareGroupsOptions options) {
+        return shareGroupCalls.describeShareGroups(groupIds, options);
+    }
+
+    @Override
+    public ListShareGroupOffsetsResult listShareGroupOffsets(
+            Map<String, ListShareGroupOffsetsSpec> groupSpecs, ListShareGroupOffsetsOptions options) {
+        return shareGroupCalls.listShareGroupOffsets(groupSpecs, options);
+    }
+
+    @Override
+    public AlterShareGroupOffsetsResult alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
+        return shareGroupCalls.alterShareGroupOffsets(groupId, offsets, options);
+    }
+
+    @Override
+    public DeleteShareGroupOffsetsResult deleteShareGroupOffsets(
+            String groupId, Set<String> topics, DeleteShareGroupOffsetsOptions options) {
+        return shareGroupCalls.deleteShareGroupOffsets(groupId, topics, options);
+    }
+
+    @Override
+    public DeleteShareGroupsResult deleteShareGroups(Collection<String> groupIds, DeleteShareGroupsOptions options) {
+        return shareGroupCalls.deleteShareGroups(groupIds, options);
     }
 
     @Override

@@ -40,6 +40,15 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
 
     @Override
     public ConsumerRecord<K, V> of(TopicPartition partition, Batch batch, Records at) {
+        return of(partition, batch, at, Optional.empty());
+    }
+
+    /// A record that a share group delivers.
+    ConsumerRecord<K, V> delivered(TopicPartition partition, Batch batch, Records at, short deliveries) {
+        return of(partition, batch, at, Optional.of(deliveries));
+    }
+
+    private ConsumerRecord<K, V> of(TopicPartition partition, Batch batch, Records at, Optional<Short> deliveries) {
         Headers headers = at.headerCount() == 0 ? new RecordHeaders() : headers(at);
         String topic = partition.topic();
         K key = null;
@@ -54,10 +63,10 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
                 value = valueDeserializer.deserialize(topic, headers, lendsValues ? at.value() : wrap(at.valueBytes()));
             }
         } catch (Exception e) {
-            throw unreadable(part, partition, batch, at, headers, e);
+            throw unreadable(part, partition, batch, at, headers, e, deliveries.isPresent());
         }
         return new ConsumerRecord<>(partition.topic(), partition.partition(), at.offset(), at.timestamp(),
-                type(batch), at.keySize(), at.valueSize(), key, value, headers, epoch(batch.leaderEpoch()));
+                type(batch), at.keySize(), at.valueSize(), key, value, headers, epoch(batch.leaderEpoch()), deliveries);
     }
 
     private static Headers headers(Records at) {
@@ -79,12 +88,14 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     }
 
     private static RecordDeserializationException unreadable(DeserializationExceptionOrigin part,
-            TopicPartition partition, Batch batch, Records at, Headers headers, Exception why) {
+            TopicPartition partition, Batch batch, Records at, Headers headers, Exception why, boolean isShared) {
+        String advice = isShared
+                ? "It is released and comes again, unless it is rejected by its offset"
+                : "Each poll tries it again; to go on without it, seek to offset " + (at.offset() + 1);
         return new RecordDeserializationException(part, partition, at.offset(), at.timestamp(), type(batch),
                 wrap(at.keyBytes()), wrap(at.valueBytes()), headers, "The "
                 + part.name().toLowerCase(Locale.ROOT) + " at offset " + at.offset() + " of " + partition
-                + " cannot be deserialized. Each poll tries it again; to go on without it, seek to offset "
-                + (at.offset() + 1) + ".", why);
+                + " cannot be deserialized. " + advice + ".", why);
     }
 
     private static ByteBuffer wrap(byte[] bytes) {

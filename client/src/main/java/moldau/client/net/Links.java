@@ -33,6 +33,8 @@ import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.message.ShareAcknowledgeRequest;
+import moldau.wire.message.ShareFetchRequest;
 import moldau.wire.message.SyncGroupRequest;
 
 /// All connections of one client, and the way to the right broker. Callable from any thread; answers
@@ -271,6 +273,7 @@ public final class Links implements AutoCloseable {
     private static String way(Request request) {
         return switch (request) {
             case FetchRequest _ -> " fetch";
+            case ShareFetchRequest _, ShareAcknowledgeRequest _ -> " share";
             case JoinGroupRequest _, SyncGroupRequest _ -> " group";
             default -> "";
         };

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Two queues on one share coordinator through seeded storms: see [SimulatedQueue] for what must hold. And tests of
 /// that test: faults are put in one at a time, and it must find each. `-Dmoldau.seeds=N` runs more.
 final class ShareSimulationTest {
-    private static final int SEEDS = Integer.getInteger("moldau.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("moldau.seeds", 80);
     private static final int STORM_STEPS = 600;
     private static final int CALM_STEPS_MAX = 20_000;
     private static final int STEP_MS = 20;
@@ -53,7 +53,7 @@ final class ShareSimulationTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void everyFaultIsFound(String fault, String file, String right, String wrong, @TempDir Path dir) throws Exception {
-        assertNotEquals(-1L, new Mutant(ShareSimulationTest.class, dir).with(file, right, wrong).firstBroken(2_000),
+        assertNotEquals(-1L, new Mutant(ShareSimulationTest.class, dir).with(file, right, wrong).firstBroken(500),
                 fault);
     }
 

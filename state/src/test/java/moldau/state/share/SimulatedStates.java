@@ -17,6 +17,7 @@ final class SimulatedStates {
     private final SplittableRandom random;
     private final FakeLog<ShareStateRecord> log = new FakeLog<>();
     private final List<Runnable> network = new ArrayList<>();
+    private final List<Runnable> stragglers = new ArrayList<>();
     private ShareCoordinator machine;
     private Runtime<ShareStateRecord> runtime;
     private long start;
@@ -32,7 +33,7 @@ final class SimulatedStates {
     /// @param answer is called once, with a refusal if something was lost
     void ask(StateQuestion question, Consumer<StateAnswer> answer) {
         Runnable lost = () -> answer.accept(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
-        if (fails(8)) network.add(() -> arrive(question, _ -> {}));
+        if (fails(8)) (random.nextBoolean() ? network : stragglers).add(() -> arrive(question, _ -> {}));
         if (fails(12)) network.add(lost);
         else network.add(() -> arrive(question, it -> network.add(fails(12) ? lost : () -> answer.accept(it))));
     }
@@ -59,6 +60,7 @@ final class SimulatedStates {
         nowMs = now;
         runtime.tick(nowMs);
         if (!network.isEmpty()) network.remove(random.nextInt(network.size())).run();
+        if (!stragglers.isEmpty() && fails(20)) stragglers.remove(random.nextInt(stragglers.size())).run();
         if (!fails(2)) {
             committed = log.endOffset();
             runtime.committed(committed);

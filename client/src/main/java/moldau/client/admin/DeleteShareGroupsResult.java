@@ -1,0 +1,21 @@
+package moldau.client.admin;
+
+import java.util.Map;
+import moldau.client.common.KafkaFuture;
+
+/// What became of the share groups that were to be deleted.
+public class DeleteShareGroupsResult {
+    private final Map<String, KafkaFuture<Void>> futures;
+
+    DeleteShareGroupsResult(Map<String, KafkaFuture<Void>> futures) {
+        this.futures = futures;
+    }
+
+    public Map<String, KafkaFuture<Void>> deletedGroups() {
+        return futures;
+    }
+
+    public KafkaFuture<Void> all() {
+        return Answers.all(futures);
+    }
+}

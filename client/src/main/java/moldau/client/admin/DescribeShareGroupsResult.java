@@ -1,0 +1,21 @@
+package moldau.client.admin;
+
+import java.util.Map;
+import moldau.client.common.KafkaFuture;
+
+/// What each share group is.
+public class DescribeShareGroupsResult {
+    private final Map<String, KafkaFuture<ShareGroupDescription>> futures;
+
+    public DescribeShareGroupsResult(Map<String, KafkaFuture<ShareGroupDescription>> futures) {
+        this.futures = futures;
+    }
+
+    public Map<String, KafkaFuture<ShareGroupDescription>> describedGroups() {
+        return futures;
+    }
+
+    public KafkaFuture<Map<String, ShareGroupDescription>> all() {
+        return Answers.together(futures);
+    }
+}

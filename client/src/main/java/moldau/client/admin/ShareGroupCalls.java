@@ -1,0 +1,78 @@
+package moldau.client.admin;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.client.common.GroupState;
+import moldau.client.common.Node;
+
+/// The calls of [Admin] about share groups.
+final class ShareGroupCalls {
+    private final Groups groups;
+    private final Questions questions;
+
+    ShareGroupCalls(moldau.client.Admin engine, Questions questions) {
+        this.groups = engine.groups();
+        this.questions = questions;
+    }
+
+    DescribeShareGroupsResult describeShareGroups(Collection<String> groupIds, DescribeShareGroupsOptions options) {
+        return new DescribeShareGroupsResult(questions.one(options, groupIds, group -> {
+            var found = groups.shares().describe(group, options.includeAuthorizedOperations());
+            var at = groups.coordinator(group);
+            List<ShareMemberDescription> members = found.members().stream()
+                    .map(each -> new ShareMemberDescription(each.memberId(), Optional.ofNullable(each.rackId()),
+                            each.clientId(), each.clientHost(), new ShareMemberAssignment(ShareGroups.assigned(each)),
+                            each.memberEpoch()))
+                    .toList();
+            return new ShareGroupDescription(group, members, GroupState.parse(found.groupState()),
+                    new Node(at.nodeId(), at.host(), at.port()), found.groupEpoch(), found.assignmentEpoch(),
+                    TopicViews.operations(found.authorizedOperations()));
+        }));
+    }
+
+    ListShareGroupOffsetsResult listShareGroupOffsets(
+            Map<String, ListShareGroupOffsetsSpec> groupSpecs, ListShareGroupOffsetsOptions options) {
+        return new ListShareGroupOffsetsResult(questions.one(options, groupSpecs, (group, spec) -> {
+            var found = new HashMap<TopicPartition, SharePartitionOffsetInfo>();
+            groups.shares().offsets(group, spec.topicPartitions()).forEach((partition, it) ->
+                    found.put(partition, it.start() < 0 ? null : new SharePartitionOffsetInfo(it.start(),
+                            Optional.of(it.leaderEpoch()).filter(epoch -> epoch >= 0),
+                            Optional.of(it.lag()).filter(lag -> lag >= 0))));
+            return found;
+        }));
+    }
+
+    AlterShareGroupOffsetsResult alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
+        Map<TopicPartition, Long> starts = Map.copyOf(offsets);
+        return new AlterShareGroupOffsetsResult(questions.each(
+                options, starts.keySet(), () -> groups.shares().alterOffsets(groupId, starts), ShareGroupCalls::done));
+    }
+
+    DeleteShareGroupOffsetsResult deleteShareGroupOffsets(
+            String groupId, Set<String> topics, DeleteShareGroupOffsetsOptions options) {
+        Set<String> names = Set.copyOf(topics);
+        return new DeleteShareGroupOffsetsResult(questions.each(
+                options, names, () -> groups.shares().deleteOffsets(groupId, names), ShareGroupCalls::done));
+    }
+
+    private static <K> Void done(Map<K, Refused> refusals, K key) {
+        if (refusals.containsKey(key)) throw refusals.get(key);
+        return null;
+    }
+
+    DeleteShareGroupsResult deleteShareGroups(Collection<String> groupIds, DeleteShareGroupsOptions options) {
+        return new DeleteShareGroupsResult(questions.one(options, groupIds, group -> {
+            groups.delete(group);
+            return null;
+        }));
+    }
+}

@@ -1,0 +1,90 @@
+package moldau.client.engine.share;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import moldau.client.Refused;
+import moldau.client.common.TopicIdPartition;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.consumer.TopicRefusal;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.Leaders;
+import moldau.wire.Errors;
+import moldau.wire.message.ShareGroupHeartbeatResponse.TopicPartitions;
+
+/// Which broker has which of the partitions that the group has given to this member. On the program's thread.
+final class AssignedLeaders {
+    private final ConsumerContext context;
+    private List<String> topics = List.of();
+    private boolean isStale;
+    private boolean isAsking;
+    private long askedMs = Long.MIN_VALUE / 2;
+
+    AssignedLeaders(ConsumerContext context) {
+        this.context = context;
+    }
+
+    List<String> topics() {
+        return topics;
+    }
+
+    void topics(List<String> wanted) {
+        for (String each : topics) if (!wanted.contains(each)) context.leaders().forget(each);
+        topics = wanted;
+        isStale = true;
+    }
+
+    /// An answer has shown that something is not where it was.
+    void doubt() {
+        isStale = true;
+    }
+
+    /// By the ids of brokers. What is not known is left out and asked for.
+    SortedMap<Integer, Set<TopicIdPartition>> of(List<TopicPartitions> assignment) {
+        var byLeader = new TreeMap<Integer, Set<TopicIdPartition>>();
+        for (TopicPartitions each : assignment) {
+            String name = context.leaders().nameOf(each.topicId());
+            Leaders.Topic topic = name == null || !topics.contains(name) ? null : context.leaders().topic(name);
+            var id = new moldau.client.common.Uuid(each.topicId().high(), each.topicId().low());
+            for (int index : each.partitions()) {
+                int leader = topic == null || !topic.id().equals(each.topicId()) ? Leaders.NOBODY : topic.leader(index);
+                if (context.leaders().endpoint(leader) == null) isStale = true;
+                else byLeader.computeIfAbsent(leader,
+                        _ -> new LinkedHashSet<>()).add(new TopicIdPartition(id, index, name));
+            }
+        }
+        refresh();
+        return byLeader;
+    }
+
+    private void refresh() {
+        long ageMs = context.links().nowMs() - askedMs;
+        boolean isDue = ageMs >= (isStale
+                ? context.backoffMs() : context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS));
+        if (isAsking || !isDue || topics.isEmpty()) return;
+        isAsking = true;
+        isStale = false;
+        context.leaders().refresh(topics).whenComplete((_,
+                failure) -> context.inbox().addForPoll(() -> heard(failure)));
+    }
+
+    private void heard(Throwable failure) {
+        isAsking = false;
+        askedMs = context.links().nowMs();
+        if (failure != null) {
+            isStale = true;
+            if (failure.getCause() instanceof Refused refused && !CoordinatorFinder.passes(refused)) throw refused;
+            return;
+        }
+        for (String name : topics) {
+            Leaders.Topic topic = context.leaders().topic(name);
+            short error = topic == null ? Errors.NONE : topic.error();
+            if (error != Errors.INVALID_TOPIC_EXCEPTION && error != Errors.TOPIC_AUTHORIZATION_FAILED) continue;
+            isStale = true;
+            throw TopicRefusal.of(error, name);
+        }
+    }
+}

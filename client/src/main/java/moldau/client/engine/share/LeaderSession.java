@@ -1,0 +1,279 @@
+package moldau.client.engine.share;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import moldau.base.Endpoint;
+import moldau.base.settings.Settings;
+import moldau.client.Refused;
+import moldau.client.common.TopicIdPartition;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.ShareAcknowledgeRequest;
+import moldau.wire.message.ShareAcknowledgeResponse;
+import moldau.wire.message.ShareFetchRequest;
+import moldau.wire.message.ShareFetchResponse;
+
+/// This member's session with one broker: which partitions it fetches there, and the epoch that each request has
+/// to carry. On the program's thread.
+///
+/// A broker takes the requests of a connection in turn, so one need not wait for the answer to the one before.
+final class LeaderSession<R> {
+    private static final int OPENS = 0;
+    private static final int CLOSES = -1;
+
+    private final ConsumerContext context;
+    private final String member;
+    private final Listener<R> listener;
+    final int broker;
+    private Endpoint endpoint;
+    private Set<TopicIdPartition> known = Set.of();
+    private int epoch = OPENS;
+    /// Grows when the session is lost, so that the failures of later requests do not end the next one too.
+    private int life;
+    private boolean isFetching;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    /// Hears on the program's thread what came of requests.
+    interface Listener<R> {
+        /// @param failure null if they count
+        void acknowledged(Handout.Verdicts<R> verdicts, Refused failure);
+
+        /// A partition has records, or an error.
+        void fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row);
+
+        void lockedFor(int ms);
+
+        /// A whole request has failed.
+        void failed(Throwable why);
+
+        /// The session with a broker is gone, which has given others what it delivered.
+        void lost(int broker);
+    }
+
+    LeaderSession(ConsumerContext context, String member, int broker, Listener<R> listener) {
+        this.context = context;
+        this.member = member;
+        this.broker = broker;
+        this.listener = listener;
+    }
+
+    boolean isFetching() {
+        return isFetching;
+    }
+
+    boolean mayFetch() {
+        return !isFetching && context.links().nowMs() >= notBeforeMs;
+    }
+
+    /// @param verdicts go along; none that renews
+    void fetch(Endpoint at, Set<TopicIdPartition> wanted, List<Handout.Verdicts<R>> verdicts) {
+        if (!at.equals(endpoint)) lose();
+        endpoint = at;
+        List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.SHARE_SESSION_NOT_FOUND);
+        var named = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+        for (TopicIdPartition each : wanted) if (!known.contains(each)) named.put(each, List.of());
+        named.putAll(ranges(sent));
+        var forgotten = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+        for (TopicIdPartition each : known) forgotten.put(each, List.of());
+        forgotten.putAll(named);
+        forgotten.keySet().removeAll(wanted);
+        known = wanted;
+        isFetching = true;
+        int during = life;
+        ask(fetchRequest(named, forgotten), (answer, failure) -> {
+            isFetching = false;
+            fetched(during, (ShareFetchResponse) answer, failure, wanted, sent);
+        });
+    }
+
+    private ShareFetchRequest fetchRequest(
+            Map<TopicIdPartition, List<Handout.Range>> named, Map<TopicIdPartition, List<Handout.Range>> forgotten) {
+        Settings settings = context.settings();
+        int recordsMax = settings.get(ConsumerSettings.MAX_POLL_RECORDS);
+        return new ShareFetchRequest(context.groupId(), member, nextEpoch(),
+                settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS), settings.get(ConsumerSettings.FETCH_MIN_BYTES),
+                Math.max(1, settings.get(ConsumerSettings.FETCH_MAX_BYTES)), recordsMax, recordsMax,
+                (byte) (ShareWorker.isExact(settings) ? 1 : 0), false,
+                rows(named, ShareFetchRequest.Topic::new, (index, ranges) -> new ShareFetchRequest.Partition(index,
+                        ranges.stream()
+                                .map(it -> new ShareFetchRequest.Acknowledgement(it.first(), it.last(),
+                                        List.of(it.type())))
+                                .toList())),
+                rows(forgotten, ShareFetchRequest.ForgottenTopic::new, (index, _) -> index));
+    }
+
+    private void fetched(
+            int during, ShareFetchResponse answer, Throwable failure, Set<TopicIdPartition> wanted,
+            List<Handout.Verdicts<R>> sent) {
+        if (failure != null || answer.errorCode() != Errors.NONE) {
+            failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, false);
+            return;
+        }
+        listener.lockedFor(answer.acquisitionLockTimeoutMs());
+        var rows = new HashMap<Place, ShareFetchResponse.Partition>();
+        for (var topic : answer.responses()) {
+            for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
+        }
+        for (Handout.Verdicts<R> each : sent) {
+            var row = rows.get(Place.of(each.partition()));
+            listener.acknowledged(each, row == null ? unanswered(each)
+                    : refusal(each, row.acknowledgeErrorCode(), row.acknowledgeErrorMessage()));
+        }
+        boolean hasRecords = false;
+        boolean hasErrors = false;
+        for (TopicIdPartition each : wanted) {
+            var row = rows.get(Place.of(each));
+            if (row == null || row.errorCode() == Errors.NONE && row.acquiredRecords().isEmpty()) continue;
+            hasRecords |= row.errorCode() == Errors.NONE;
+            hasErrors |= row.errorCode() != Errors.NONE;
+            listener.fetched(each, broker, row);
+        }
+        // Errors are answered at once, and would be again.
+        if (hasErrors && !hasRecords) pause();
+    }
+
+    /// @param closes whether the session ends with this, and the broker is to give others what the member still holds
+    /// @return completes on the program's thread when the listener has heard
+    CompletableFuture<Void> acknowledge(List<Handout.Verdicts<R>> verdicts, boolean closes) {
+        List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.NOT_LEADER_OR_FOLLOWER);
+        if (epoch == OPENS || sent.isEmpty() && !closes) return CompletableFuture.completedFuture(null);
+        var request = new ShareAcknowledgeRequest(context.groupId(), member, closes ? CLOSES : nextEpoch(),
+                sent.stream().anyMatch(it -> !it.renewed().isEmpty()),
+                rows(ranges(sent), ShareAcknowledgeRequest.Topic::new, (index, ranges) ->
+                        new ShareAcknowledgeRequest.Partition(index, ranges.stream()
+                                .map(it -> new ShareAcknowledgeRequest.Acknowledgement(it.first(), it.last(),
+                                        List.of(it.type())))
+                                .toList())));
+        int during = life;
+        if (closes) lose();
+        var heard = new CompletableFuture<Void>();
+        ask(request, (answer, failure) -> {
+            acknowledged(during, (ShareAcknowledgeResponse) answer, failure, sent);
+            heard.complete(null);
+        });
+        return heard;
+    }
+
+    private void acknowledged(
+            int during, ShareAcknowledgeResponse answer, Throwable failure, List<Handout.Verdicts<R>> sent) {
+        if (failure != null || answer.errorCode() != Errors.NONE) {
+            failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, true);
+            return;
+        }
+        var rows = new HashMap<Place, ShareAcknowledgeResponse.Partition>();
+        for (var topic : answer.responses()) {
+            for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
+        }
+        for (Handout.Verdicts<R> each : sent) {
+            var row = rows.get(Place.of(each.partition()));
+            if (!each.renewed().isEmpty()) listener.lockedFor(answer.acquisitionLockTimeoutMs());
+            listener.acknowledged(each, row == null
+                    ? unanswered(each) : refusal(each, row.errorCode(), row.errorMessage()));
+        }
+    }
+
+    /// Without a session the broker has given the records to others already.
+    private List<Handout.Verdicts<R>> sendable(List<Handout.Verdicts<R>> verdicts, short error) {
+        if (epoch != OPENS) return verdicts;
+        for (Handout.Verdicts<R> each : verdicts) listener.acknowledged(each, lost(each, error));
+        return List.of();
+    }
+
+    /// @param isCommit Kafka's client tells of a lost session in other words then
+    private void failed(int during, Throwable why, List<Handout.Verdicts<R>> sent, boolean isCommit) {
+        if (during == life) lose();
+        short error = why instanceof Refused refused ? refused.code() : Errors.NETWORK_EXCEPTION;
+        boolean isLost = error == Errors.SHARE_SESSION_NOT_FOUND || error == Errors.INVALID_SHARE_SESSION_EPOCH;
+        for (Handout.Verdicts<R> each : sent) {
+            listener.acknowledged(each, isLost
+                    ? lost(each, isCommit ? Errors.NOT_LEADER_OR_FOLLOWER : error)
+                    : refusal(each, error, why.getMessage()));
+        }
+        if (!isLost) pause();
+        if (!isLost && error != Errors.SHARE_SESSION_LIMIT_REACHED && (!isCommit || CoordinatorFinder.passes(why))) {
+            listener.failed(why);
+        }
+    }
+
+    private void lose() {
+        listener.lost(broker);
+        life++;
+        epoch = OPENS;
+        known = Set.of();
+    }
+
+    private void pause() {
+        notBeforeMs = context.links().nowMs() + context.backoffMs();
+    }
+
+    private int nextEpoch() {
+        int now = epoch;
+        epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        return now;
+    }
+
+    private void ask(Request request, BiConsumer<Response, Throwable> heard) {
+        // It may have to wait for a fetch that the broker holds back.
+        long timeoutMs = (long) context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS)
+                + context.settings().get(ConsumerSettings.FETCH_MAX_WAIT_MS);
+        context.links().ask(endpoint, request, Short.MAX_VALUE, timeoutMs)
+                .whenComplete((answer, failure) -> context.inbox().add(() -> heard.accept(answer, failure)));
+    }
+
+    private record Place(Uuid topicId, int index) {
+        static Place of(TopicIdPartition partition) {
+            return new Place(wire(partition), partition.partition());
+        }
+    }
+
+    private static Uuid wire(TopicIdPartition partition) {
+        return new Uuid(partition.topicId().getMostSignificantBits(), partition.topicId().getLeastSignificantBits());
+    }
+
+    private static <R> Map<TopicIdPartition, List<Handout.Range>> ranges(List<Handout.Verdicts<R>> verdicts) {
+        var all = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+        for (var each : verdicts) all.computeIfAbsent(each.partition(), _ -> new ArrayList<>()).addAll(each.ranges());
+        for (List<Handout.Range> each : all.values()) each.sort(Comparator.comparingLong(Handout.Range::first));
+        return all;
+    }
+
+    private static <T, P> List<T> rows(
+            Map<TopicIdPartition, List<Handout.Range>> all, BiFunction<Uuid, List<P>, T> topic,
+            BiFunction<Integer, List<Handout.Range>, P> partition) {
+        var byTopic = new LinkedHashMap<Uuid, List<P>>();
+        all.forEach((each, ranges) ->
+                byTopic.computeIfAbsent(wire(each),
+                        _ -> new ArrayList<>()).add(partition.apply(each.partition(), ranges)));
+        return byTopic.entrySet().stream().map(each -> topic.apply(each.getKey(), each.getValue())).toList();
+    }
+
+    private Refused refusal(short error, String words) {
+        return new Refused(error, "group " + context.groupId(), words);
+    }
+
+    private static Refused refusal(Handout.Verdicts<?> of, short error, String words) {
+        return error == Errors.NONE ? null : new Refused(error, of.partition().topicPartition().toString(), words);
+    }
+
+    private static Refused lost(Handout.Verdicts<?> of, short error) {
+        return refusal(of, error, "the session with the broker that delivered these records is lost; they come again");
+    }
+
+    private static Refused unanswered(Handout.Verdicts<?> of) {
+        return refusal(of, Errors.UNKNOWN_SERVER_ERROR, "the broker's answer says nothing of these acknowledgements");
+    }
+}

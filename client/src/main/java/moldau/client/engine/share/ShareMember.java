@@ -1,0 +1,182 @@
+package moldau.client.engine.share;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.client.Refused;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.ShareGroupHeartbeatResponse;
+import moldau.wire.message.ShareGroupHeartbeatResponse.TopicPartitions;
+
+/// A place in a share group. One request does all: it names the topics, and is answered with the partitions to
+/// fetch from. Nothing has to be given up first, so the program takes no part.
+///
+/// Callable from the program's thread; all else happens on the loop, where heartbeats go on while records are
+/// worked on.
+final class ShareMember {
+    private static final int JOINS = 0;
+    private static final int LEAVES = -1;
+
+    private final ConsumerContext context;
+    private final Links links;
+    private final CoordinatorFinder coordinator;
+    private final String id;
+    private volatile List<TopicPartitions> assignment = List.of();
+    private volatile long polledMs;
+    /// Whether heartbeats are sent; it takes a poll to begin again.
+    private volatile boolean isActive;
+    private volatile long beats;
+
+    // Of the loop alone.
+    private List<String> topics = List.of();
+    private int epoch = JOINS;
+    /// Grows with each leaving, so that answers from before are not believed.
+    private int life;
+    private boolean isBeating;
+    private boolean hasOtherTopics;
+    private long notBeforeMs = Long.MIN_VALUE;
+    private Loop.Timer timer;
+
+    ShareMember(ConsumerContext context) {
+        this.context = context;
+        this.links = context.links();
+        this.coordinator = new CoordinatorFinder(context);
+        this.id = Uuid.random(links.random().bits(), links.random().bits()).toString();
+    }
+
+    String id() {
+        return id;
+    }
+
+    List<TopicPartitions> assignment() {
+        return assignment;
+    }
+
+    /// How many heartbeats were answered.
+    long beats() {
+        return beats;
+    }
+
+    void subscribe(List<String> wanted) {
+        links.loop().insist(() -> {
+            topics = wanted;
+            hasOtherTopics = true;
+            if (isActive && !isBeating) beatIn(0);
+        });
+    }
+
+    /// The program is there: joins if it is no member.
+    void polled() {
+        polledMs = links.nowMs();
+        if (isActive) return;
+        links.loop().insist(() -> {
+            if (isActive || topics.isEmpty() || links.nowMs() < notBeforeMs) return;
+            isActive = true;
+            beatIn(0);
+        });
+    }
+
+    /// @return when the coordinator has answered, or cannot be reached: then it will miss the member later
+    CompletableFuture<Void> leave() {
+        var left = new CompletableFuture<Void>();
+        assignment = List.of();
+        links.loop().insist(() -> {
+            topics = List.of();
+            stop().whenComplete((_, _) -> left.complete(null));
+        });
+        return left;
+    }
+
+    private CompletableFuture<?> stop() {
+        Endpoint at = coordinator.known();
+        boolean mayBeIn = at != null && (epoch > JOINS || isBeating);
+        life++;
+        isActive = false;
+        isBeating = false;
+        epoch = JOINS;
+        assignment = List.of();
+        if (timer != null) timer.cancel();
+        return mayBeIn ? links.ask(at, request(LEAVES, null)) : CompletableFuture.completedFuture(null);
+    }
+
+    private void beatIn(long ms) {
+        if (timer != null) timer.cancel();
+        timer = links.loop().at(links.nowNanos() + ms * 1_000_000, this::beat);
+    }
+
+    private void beat() {
+        if (links.nowMs() - polledMs > context.settings().get(ConsumerSettings.MAX_POLL_INTERVAL_MS)) {
+            stop();
+            return;
+        }
+        isBeating = true;
+        int during = life;
+        Endpoint at = coordinator.known();
+        if (at == null) {
+            coordinator.find().whenComplete((_, failure) -> links.loop().insist(() -> {
+                if (during != life) return;
+                isBeating = false;
+                if (failure == null) beatIn(0);
+                else failed(failure);
+            }));
+            return;
+        }
+        var request = request(epoch, epoch == JOINS || hasOtherTopics ? topics : null);
+        hasOtherTopics = false;
+        links.ask(at, request).whenComplete((answer, failure) -> links.loop().insist(() -> {
+            if (during == life) heard(at, (ShareGroupHeartbeatResponse) answer, failure);
+        }));
+    }
+
+    private ShareGroupHeartbeatRequest request(int memberEpoch, List<String> names) {
+        String rack = context.settings().get(ConsumerSettings.CLIENT_RACK);
+        return new ShareGroupHeartbeatRequest(
+                context.groupId(), id, memberEpoch, names == null || rack.isEmpty() ? null : rack, names);
+    }
+
+    private void heard(Endpoint at, ShareGroupHeartbeatResponse answer, Throwable failure) {
+        isBeating = false;
+        short error = failure == null ? answer.errorCode() : Errors.NOT_COORDINATOR;
+        if (error == Errors.NONE) {
+            beats++;
+            epoch = answer.memberEpoch();
+            if (answer.assignment() != null) {
+                assignment = answer.assignment().topicPartitions();
+                context.inbox().nudge();
+            }
+            beatIn(hasOtherTopics ? 0 : answer.heartbeatIntervalMs());
+            return;
+        }
+        // Naming its topics again, the member is told its partitions again.
+        hasOtherTopics = true;
+        if (CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
+        boolean isOut = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH
+                || error == Errors.GROUP_ID_NOT_FOUND && epoch > JOINS;
+        if (isOut) {
+            epoch = JOINS;
+            assignment = List.of();
+            beatIn(context.backoffMs());
+        } else {
+            failed(failure != null ? failure : new Refused(error, "group " + context.groupId(), answer.errorMessage()));
+        }
+    }
+
+    private void failed(Throwable why) {
+        if (CoordinatorFinder.passes(why)) {
+            beatIn(context.backoffMs());
+            return;
+        }
+        stop();
+        notBeforeMs = links.nowMs() + context.backoffMs();
+        context.inbox().addForPoll(() -> {
+            throw CoordinatorFinder.unchecked(why);
+        });
+    }
+}

@@ -1,0 +1,411 @@
+package moldau.client.engine.share;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import moldau.base.Endpoint;
+import moldau.base.settings.Settings;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.common.TopicIdPartition;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.ConsumerInbox;
+import moldau.client.engine.ConsumerObserver;
+import moldau.client.engine.consumer.TopicRefusal;
+import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.Leaders;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.ShareFetchResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes records from the queues of a share group, and says what became of them. For one thread, except for
+/// [#wakeup].
+///
+/// Records are locked from the moment they are fetched, so nothing is fetched ahead: only a poll that has nothing to
+/// hand out asks for more, and what was said of the poll before goes along.
+///
+/// @param <R> what records become
+public final class ShareWorker<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(ShareWorker.class);
+    /// Backoffs end without a message.
+    private static final long LOOK_MS = 50;
+    private static final long LEAVE_MS_MAX = 3_000;
+
+    private final ConsumerContext context;
+    private final Links links;
+    private final DeliveryShape<R> shape;
+    private final Runnable beforeWait;
+    private final ShareMember member;
+    private final AssignedLeaders leaders;
+    private final SortedMap<Integer, LeaderSession<R>> sessions = new TreeMap<>();
+    private final Counts counts = new Counts();
+
+    /// What has come, and what has been unpacked of it, in the order in which it is handed out.
+    private final ArrayDeque<Fetched> fetched = new ArrayDeque<>();
+    private final ArrayDeque<Handout<R>> unpacked = new ArrayDeque<>();
+    /// What the last poll handed out.
+    private final Map<TopicPartition, Handout<R>> held = new LinkedHashMap<>();
+    /// What the program is to get again, because it has asked for more time.
+    private final ArrayDeque<Handout<R>> renewed = new ArrayDeque<>();
+    private final Map<Integer, List<Handout.Verdicts<R>>> unsent = new TreeMap<>();
+    /// What is sent and not answered; with the map of a commit that waits for it, else null.
+    private final Map<Handout.Verdicts<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
+    private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
+    private boolean keepsOutcomes;
+    private int lastAsked = -1;
+    private int lockMs = -1;
+
+    private record Fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {}
+
+    /// What came of acknowledgements.
+    ///
+    /// @param failure null if they count
+    public record Outcome(TopicIdPartition partition, Set<Long> offsets, Refused failure) {}
+
+    /// Totals that any thread may read.
+    public static final class Counts {
+        public final AtomicLong fetches = new AtomicLong();
+        public final AtomicLong records = new AtomicLong();
+        public final AtomicLong bytes = new AtomicLong();
+        public final AtomicLong acknowledgements = new AtomicLong();
+        public final AtomicLong failedAcknowledgements = new AtomicLong();
+    }
+
+    /// @param texts settings by key, as in [ConsumerSettings]
+    /// @param beforeWait may throw to end a poll or a commit
+    /// @throws IllegalArgumentException naming all settings that are wrong
+    public ShareWorker(Map<String, String> texts, DeliveryShape<R> shape, Runnable beforeWait) {
+        Settings settings = Settings.parse(ConsumerSettings.TABLE, texts).orThrow();
+        this.links = Links.of(settings, settings.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
+        this.context = new ConsumerContext(links,
+                new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS)),
+                new ConsumerInbox(), settings, ConsumerObserver.NONE);
+        this.shape = shape;
+        this.beforeWait = beforeWait;
+        this.member = new ShareMember(context);
+        this.leaders = new AssignedLeaders(context);
+    }
+
+    /// Whether `max.poll.records` is a limit, and not rounded up to whole batches.
+    static boolean isExact(Settings settings) {
+        return settings.get(ConsumerSettings.SHARE_ACQUIRE_MODE).equalsIgnoreCase("record_limit");
+    }
+
+    public List<String> topics() {
+        return leaders.topics();
+    }
+
+    /// Joins the group with the next poll.
+    public void subscribe(Collection<String> topics) {
+        List<String> wanted = List.copyOf(new TreeSet<>(topics));
+        leaders.topics(wanted);
+        member.subscribe(wanted);
+    }
+
+    /// Sends what is decided, lets go of the rest and leaves the group. Waits for brokers that can be reached.
+    public void unsubscribe(Duration timeout) {
+        leave(links.nowMs() + timeout.toMillis(), false);
+    }
+
+    private void leave(long deadlineMs, boolean isLast) {
+        leaders.topics(List.of());
+        gather();
+        var awaited = new ArrayList<CompletableFuture<Void>>();
+        for (LeaderSession<R> each : sessions.values()) {
+            List<Handout.Verdicts<R>> verdicts = takeUnsent(each.broker);
+            // The end of the connection closes a session too, and need not wait for a fetch that is held back.
+            if (!isLast || !verdicts.isEmpty() || !each.isFetching()) awaited.add(each.acknowledge(verdicts, true));
+        }
+        CompletableFuture<Void> left = member.leave().whenComplete((_, _) -> context.inbox().nudge());
+        try {
+            await(() -> underWay.isEmpty() && awaited.stream().allMatch(CompletableFuture::isDone), deadlineMs,
+                    () -> {});
+            await(left::isDone, Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX), () -> {});
+        } finally {
+            held.clear();
+            fetched.clear();
+            unpacked.clear();
+            renewed.clear();
+        }
+    }
+
+    /// Whether something has been said of every record of the last poll.
+    public boolean isDecided() {
+        return held.values().stream().allMatch(Handout::isDecided);
+    }
+
+    /// Accepts the records of the last poll of which nothing has been said.
+    public void acceptRest() {
+        for (Handout<R> each : held.values()) each.decideRest(Handout.ACCEPT);
+    }
+
+    /// Notes what is to be sent with the next poll or commit, in place of what was noted before.
+    ///
+    /// @param isRecord whether the last poll returned it; if not, it threw because of it
+    /// @param type Kafka's code
+    /// @return false if the last poll had none such, or it has been sent
+    public boolean acknowledge(TopicPartition partition, long offset, boolean isRecord, byte type) {
+        Handout<R> handout = held.get(partition);
+        return handout != null && handout.decide(offset, isRecord, type);
+    }
+
+    /// The next records; waits up to `timeout` for the first. All of the poll before must be decided.
+    ///
+    /// @throws RuntimeException what the shape threw for the next record, which is released unless something else
+    ///     is said of it
+    public Map<TopicPartition, List<R>> poll(Duration timeout) {
+        assert isDecided();
+        long nowMs = links.nowMs();
+        long deadlineMs = nowMs + timeout.toMillis();
+        gather();
+        held.clear();
+        // Handed back at once, renewed records would be renewed again at once, thousands of times a second.
+        boolean renews = unsent.values().stream().flatMap(List::stream).anyMatch(it -> !it.renewed().isEmpty());
+        long renewedAtMs = renews ? nowMs + Math.max(0, lockMs) / 2 : nowMs;
+        try {
+            while (true) {
+                member.polled();
+                context.inbox().runAll();
+                if (!isRenewing() && (renewed.isEmpty() || links.nowMs() >= renewedAtMs)) {
+                    Map<TopicPartition, List<R>> taken = take();
+                    if (!taken.isEmpty()) return taken;
+                    fetch();
+                }
+                sendUnsent();
+                long leftMs = deadlineMs - links.nowMs();
+                if (leftMs <= 0) return Map.of();
+                beforeWait.run();
+                context.inbox().await(Math.min(leftMs, LOOK_MS));
+            }
+        } finally {
+            sendUnsent();
+        }
+    }
+
+    private boolean isRenewing() {
+        return Stream.concat(underWay.keySet().stream(), unsent.values().stream().flatMap(List::stream))
+                .anyMatch(it -> !it.renewed().isEmpty());
+    }
+
+    /// Whole handouts, one of each partition, until there are enough records.
+    private Map<TopicPartition, List<R>> take() {
+        var taken = new LinkedHashMap<TopicPartition, List<R>>();
+        ArrayDeque<Handout<R>> from = renewed.isEmpty() ? unpacked : renewed;
+        int recordsMax = from == renewed
+                ? Integer.MAX_VALUE : context.settings().get(ConsumerSettings.MAX_POLL_RECORDS);
+        for (int count = 0; count < recordsMax && (!from.isEmpty() || from == unpacked && unpack()); ) {
+            Handout<R> next = from.peek();
+            TopicPartition partition = next.partition.topicPartition();
+            if (held.containsKey(partition) || next.failure() != null && count > 0) break;
+            from.poll();
+            List<R> records = next.records();
+            if (!topics().contains(partition.topic()) || records.isEmpty() && next.failure() == null) {
+                next.decideRest(Handout.RELEASE);
+                gather(next);
+                continue;
+            }
+            held.put(partition, next);
+            if (next.failure() != null) throw next.failure();
+            taken.put(partition, records);
+            count += records.size();
+            counts.records.addAndGet(records.size());
+        }
+        return taken;
+    }
+
+    private boolean unpack() {
+        while (unpacked.isEmpty() && !fetched.isEmpty()) {
+            Fetched next = fetched.poll();
+            unpacked.addAll(Unpacking.of(
+                    next.partition, next.broker, next.row, shape, context.settings().get(ConsumerSettings.CHECK_CRCS)));
+        }
+        return !unpacked.isEmpty();
+    }
+
+    private void fetch() {
+        SortedMap<Integer, Set<TopicIdPartition>> wanted = leaders.of(member.assignment());
+        boolean isExact = isExact(context.settings());
+        // Where the number of records is a limit, brokers are asked one at a time and in turns.
+        if (isExact && sessions.values().stream().anyMatch(LeaderSession::isFetching)) return;
+        var brokers = new ArrayList<>(wanted.tailMap(lastAsked + 1).keySet());
+        brokers.addAll(wanted.headMap(lastAsked + 1).keySet());
+        for (int broker : brokers) {
+            LeaderSession<R> session =
+                    sessions.computeIfAbsent(broker,
+                            _ -> new LeaderSession<>(context, member.id(), broker, new Answers()));
+            Endpoint at = context.leaders().endpoint(broker);
+            if (!session.mayFetch() || at == null) continue;
+            counts.fetches.incrementAndGet();
+            lastAsked = broker;
+            session.fetch(at, wanted.get(broker), takeUnsent(broker));
+            if (isExact) return;
+        }
+    }
+
+    /// Sends what is decided without waiting for the answers.
+    public void commitLater() {
+        gather();
+        sendUnsent();
+    }
+
+    /// Sends what is decided and waits.
+    ///
+    /// @return for each partition of which something was sent why it does not count, or null
+    public Map<TopicIdPartition, Refused> commit(Duration timeout) {
+        long deadlineMs = links.nowMs() + timeout.toMillis();
+        var results = new HashMap<TopicIdPartition, Refused>();
+        gather();
+        List<Handout.Verdicts<R>> mine = unsent.values().stream().flatMap(List::stream).toList();
+        for (Handout.Verdicts<R> each : mine) underWay.put(each, results);
+        sendUnsent();
+        await(() -> mine.stream().noneMatch(underWay::containsKey), deadlineMs, beforeWait);
+        var told = new HashMap<>(results);
+        for (Handout.Verdicts<R> each : mine) {
+            if (!underWay.containsKey(each)) continue;
+            told.put(each.partition(), new Refused(Errors.REQUEST_TIMED_OUT,
+                    each.partition().topicPartition().toString(),
+                    "no answer within " + timeout.toMillis() + " ms; the acknowledgements may still count"));
+        }
+        return told;
+    }
+
+    private void await(BooleanSupplier isDone, long deadlineMs, Runnable check) {
+        for (context.inbox().runAnswers(); !isDone.getAsBoolean(); context.inbox().runAnswers()) {
+            long leftMs = deadlineMs - links.nowMs();
+            if (leftMs <= 0) return;
+            check.run();
+            context.inbox().await(leftMs);
+        }
+    }
+
+    private void gather() {
+        for (Handout<R> each : held.values()) gather(each);
+    }
+
+    private void gather(Handout<R> handout) {
+        Handout.Verdicts<R> verdicts = handout.takeVerdicts();
+        if (verdicts != null) unsent.computeIfAbsent(handout.broker, _ -> new ArrayList<>()).add(verdicts);
+    }
+
+    private List<Handout.Verdicts<R>> takeUnsent(int broker) {
+        List<Handout.Verdicts<R>> verdicts = Objects.requireNonNullElse(unsent.remove(broker), List.of());
+        for (Handout.Verdicts<R> each : verdicts) underWay.putIfAbsent(each, null);
+        return verdicts;
+    }
+
+    private void sendUnsent() {
+        for (int broker : List.copyOf(unsent.keySet())) sessions.get(broker).acknowledge(takeUnsent(broker), false);
+    }
+
+    /// Whether what comes of acknowledgements is kept for [#nextOutcome].
+    public void keepOutcomes(boolean keeps) {
+        keepsOutcomes = keeps;
+        if (!keeps) outcomes.clear();
+    }
+
+    /// @return null if no more answers have come
+    public Outcome nextOutcome() {
+        context.inbox().runAnswers();
+        return outcomes.poll();
+    }
+
+    /// How long records stay locked, as a broker has last said.
+    public OptionalInt lockMs() {
+        return lockMs > 0 ? OptionalInt.of(lockMs) : OptionalInt.empty();
+    }
+
+    public Counts counts() {
+        return counts;
+    }
+
+    /// How many heartbeats were answered. Callable from any thread.
+    public long heartbeats() {
+        return member.beats();
+    }
+
+    /// Ends the wait that is going on, so that `beforeWait` runs. Callable from any thread.
+    public void wakeup() {
+        context.inbox().nudge();
+    }
+
+    /// As [#unsubscribe], for good.
+    public void close(Duration timeout) {
+        try {
+            leave(links.nowMs() + timeout.toMillis(), true);
+        } finally {
+            links.close();
+        }
+    }
+
+    private final class Answers implements LeaderSession.Listener<R> {
+        @Override
+        public void acknowledged(Handout.Verdicts<R> verdicts, Refused failure) {
+            Map<TopicIdPartition, Refused> commit = underWay.remove(verdicts);
+            if (commit != null) commit.putIfAbsent(verdicts.partition(), failure);
+            long count = 0;
+            for (Handout.Range each : verdicts.ranges()) count += each.last() - each.first() + 1;
+            counts.acknowledgements.addAndGet(count);
+            if (failure != null) counts.failedAcknowledgements.addAndGet(count);
+            else if (!verdicts.renewed().isEmpty()) renewed.add(verdicts.renewed());
+            Set<Long> offsets = keepsOutcomes ? verdicts.offsets() : Set.of();
+            if (!offsets.isEmpty()) outcomes.add(new Outcome(verdicts.partition(), offsets, failure));
+        }
+
+        @Override
+        public void fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {
+            short error = row.errorCode();
+            if (error == Errors.NONE) {
+                counts.bytes.addAndGet(row.records().remaining());
+                fetched.add(new Fetched(partition, broker, row));
+            } else if (error == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                failed(TopicRefusal.of(error, partition.topic()));
+            } else if (error == Errors.UNKNOWN_SERVER_ERROR) {
+                LOG.warn("Broker {} cannot deliver {}: {}", broker, partition.topicPartition(), row.errorMessage());
+            } else {
+                failed(new Refused(error, partition.topicPartition().toString(), row.errorMessage()));
+            }
+        }
+
+        @Override
+        public void lockedFor(int ms) {
+            lockMs = ms;
+        }
+
+        @Override
+        public void failed(Throwable why) {
+            boolean isDamage = why instanceof Refused refused && refused.code() == Errors.CORRUPT_MESSAGE;
+            if (CoordinatorFinder.passes(why) && !isDamage) {
+                leaders.doubt();
+                return;
+            }
+            context.inbox().addForPoll(() -> {
+                throw CoordinatorFinder.unchecked(why);
+            });
+        }
+
+        @Override
+        public void lost(int broker) {
+            fetched.removeIf(each -> each.broker == broker);
+            unpacked.removeIf(each -> each.broker == broker);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package moldau.client.engine.share;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import moldau.base.fault.Malformed;
+import moldau.client.Refused;
+import moldau.client.common.TopicIdPartition;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.Records;
+import moldau.wire.message.ShareFetchResponse;
+import moldau.wire.message.ShareFetchResponse.Acquired;
+
+/// Makes handouts of what a fetch brought of one partition. Batches come whole, so records that were not acquired
+/// are left out; acquired offsets without a record are gaps. What cannot be read is a handout of its own, between
+/// those before and behind it.
+final class Unpacking<R> {
+    private final TopicIdPartition partition;
+    private final int broker;
+    private final DeliveryShape<R> shape;
+    private final boolean checksCrcs;
+    private final List<Handout<R>> handouts = new ArrayList<>();
+    private final ArrayDeque<Acquired> acquired;
+    private Handout<R> current;
+    /// All acquired offsets before it are in a handout.
+    private long next;
+
+    private Unpacking(
+            TopicIdPartition partition, int broker, List<Acquired> acquired, DeliveryShape<R> shape,
+                    boolean checksCrcs) {
+        this.partition = partition;
+        this.broker = broker;
+        this.shape = shape;
+        this.checksCrcs = checksCrcs;
+        this.acquired =
+                new ArrayDeque<>(acquired.stream().sorted(Comparator.comparingLong(Acquired::firstOffset)).toList());
+        this.current = new Handout<>(partition, broker);
+    }
+
+    static <R> List<Handout<R>> of(
+            TopicIdPartition partition, int broker, ShareFetchResponse.Partition fetched, DeliveryShape<R> shape,
+            boolean checksCrcs) {
+        var unpacking = new Unpacking<>(partition, broker, fetched.acquiredRecords(), shape, checksCrcs);
+        unpacking.unpack(fetched.records());
+        unpacking.close();
+        return unpacking.handouts;
+    }
+
+    private void unpack(ByteBuffer bytes) {
+        try (var records = new Records()) {
+            for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
+            sayUpTo(Long.MAX_VALUE - 1, Handout.GAP);
+        } catch (Malformed malformed) {
+            // Nobody knows what lies behind it: others may read it better.
+            fail(Long.MAX_VALUE - 1, Handout.RELEASE, damaged(malformed.getMessage()));
+        }
+    }
+
+    private void unpack(Batch batch, Records records) {
+        if (batch.isControl() || acquired.isEmpty()
+                || batch.lastOffset() < Math.max(next, acquired.peek().firstOffset())) {
+            return;
+        }
+        if (!batch.isLegacy()) sayUpTo(batch.baseOffset() - 1, Handout.GAP);
+        try {
+            if (checksCrcs && !batch.isIntact()) throw new Malformed("its checksum is wrong");
+            for (records.over(batch); records.next(); ) take(batch, records);
+        } catch (Malformed malformed) {
+            fail(batch.lastOffset(), Handout.REJECT, damaged(malformed.getMessage()));
+        }
+    }
+
+    private void take(Batch batch, Records at) {
+        long offset = at.offset();
+        sayUpTo(offset - 1, Handout.GAP);
+        if (offset < next || acquired.isEmpty() || offset < acquired.peek().firstOffset()) return;
+        try {
+            current.add(offset, shape.of(partition.topicPartition(), batch, at, acquired.peek().deliveryCount()));
+            next = offset + 1;
+        } catch (Malformed malformed) {
+            throw malformed;
+        } catch (RuntimeException unreadable) {
+            fail(offset, Handout.RELEASE, unreadable);
+        }
+    }
+
+    /// Says `type` of the acquired offsets up to `last` that are in no handout yet.
+    private void sayUpTo(long last, byte type) {
+        while (!acquired.isEmpty() && acquired.peek().firstOffset() <= last) {
+            long first = Math.max(next, acquired.peek().firstOffset());
+            long until = Math.min(last, acquired.peek().lastOffset());
+            if (first <= until) current.add(first, until, type);
+            next = Math.max(next, until + 1);
+            if (acquired.peek().lastOffset() > last) return;
+            acquired.poll();
+        }
+    }
+
+    private void fail(long last, byte type, RuntimeException why) {
+        close();
+        sayUpTo(last, type);
+        current.fail(why);
+        close();
+    }
+
+    private void close() {
+        if (!current.isEmpty()) handouts.add(current);
+        current = new Handout<>(partition, broker);
+    }
+
+    private Refused damaged(String why) {
+        return new Refused(Errors.CORRUPT_MESSAGE, partition.topicPartition().toString(),
+                "the batch at or behind offset " + next + " is damaged: " + why);
+    }
+}
