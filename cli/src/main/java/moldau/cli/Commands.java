@@ -80,7 +80,7 @@ final class Commands {
             moldau topic describe|alter|trim|delete NAME
 
             moldau produce TOPIC      each line of the input becomes an event
-            moldau consume TOPIC      --from-beginning, -o offset, -n count, --exit
+            moldau consume TOPIC      --from-beginning, -o offset, -n count, --exit, --share group
             moldau groups             all groups
             moldau group describe|members|reset|delete NAME
             moldau txn ls             transactions: --open; describe ID, abort ID

@@ -16,6 +16,7 @@ import moldau.cli.topic.Span;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 
 /// `moldau group describe|members|reset|delete NAME`.
@@ -42,6 +43,8 @@ public final class Group {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
+            var share = ShareGroupCommands.find(cluster, name);
+            if (share != null) return ShareGroupCommands.describe(terminal, cluster, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             List<GroupRow> rows = GroupRow.of(cluster, group);
             if (given.get("-o", "").equals("json")) {
@@ -67,7 +70,7 @@ public final class Group {
         });
     }
 
-    private static String dash(long number) {
+    static String dash(long number) {
         return number < 0 ? "-" : Long.toString(number);
     }
 
@@ -99,24 +102,33 @@ public final class Group {
     private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span span) {
         Admin admin = cluster.admin();
         Groups groups = admin.groups();
-        Map<TopicPartition, Groups.Committed> now = groups.committed(name);
+        boolean isShared = ShareGroupCommands.find(cluster, name) != null;
+        Map<TopicPartition, Long> now = offsets(cluster, name, isShared);
         var partitions = new ArrayList<TopicPartition>();
         for (String topic : given.all("--topic")) partitions.addAll(admin.partitions(topic));
         if (partitions.isEmpty()) partitions.addAll(now.keySet());
         if (partitions.isEmpty()) {
-            groups.describe(name);
+            if (!isShared) groups.describe(name);
             throw given.grammar().misused("group '" + name + "' has no offsets: say which --topic");
         }
         Map<TopicPartition, Long> then = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
         admin.offsets(partitions, Admin.LATEST).forEach((each, end) -> then.merge(each, end, Math::min));
         var table = new Table("TOPIC", "PARTITION", "CURRENT", "NEW");
         then.forEach((each, offset) -> table.row(each.topic(), each.partition(),
-                now.containsKey(each) ? now.get(each).offset() : "-", offset));
+                now.containsKey(each) ? now.get(each) : "-", offset));
         table.print(terminal.out());
         if (given.has("--dry-run")) return Exit.OK;
         if (!Session.isConfirmed(terminal, given, "sets these offsets of group " + name)) return Exit.FAILED;
-        groups.commit(name, then);
+        if (!isShared) groups.commit(name, then);
+        else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
         return Exit.OK;
+    }
+
+    private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {
+        if (isShared) return ShareGroupCommands.starts(cluster, name);
+        var offsets = new TreeMap<TopicPartition, Long>();
+        cluster.admin().groups().committed(name).forEach((each, at) -> offsets.put(each, at.offset()));
+        return offsets;
     }
 
     private static int delete(Terminal terminal, List<String> words) {
@@ -126,8 +138,9 @@ public final class Group {
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
             Groups groups = cluster.admin().groups();
-            int count = groups.committed(name).size();
-            groups.describe(name);
+            boolean isShared = ShareGroupCommands.find(cluster, name) != null;
+            int count = offsets(cluster, name, isShared).size();
+            if (!isShared) groups.describe(name);
             if (!Session.isConfirmed(terminal, given, "deletes group " + name + " with its " + count + " offsets")) {
                 return Exit.FAILED;
             }

@@ -20,6 +20,8 @@ final class GroupMembers {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
+            var share = ShareGroupCommands.find(cluster, name);
+            if (share != null) return ShareGroupCommands.members(terminal, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             if (given.get("-o", "").equals("json")) {
                 for (var each : group.members()) terminal.out().println(json(group, each));
@@ -37,7 +39,7 @@ final class GroupMembers {
         });
     }
 
-    private static String partitions(List<TopicPartition> all) {
+    static String partitions(List<TopicPartition> all) {
         return all.isEmpty() ? "-" : String.join(",", all.stream().sorted().map(TopicPartition::toString).toList());
     }
 
@@ -54,7 +56,7 @@ final class GroupMembers {
         return json.end();
     }
 
-    private static void list(Json json, String name, List<TopicPartition> partitions) {
+    static void list(Json json, String name, List<TopicPartition> partitions) {
         json.beginList(name);
         for (TopicPartition each : partitions) json.add(each.toString());
         json.endList();

@@ -71,7 +71,7 @@ final class Formatter {
         return value == null ? otherwise : value.trim().equalsIgnoreCase("true");
     }
 
-    void print(Received record) {
+    void print(Received record, int deliveries) {
         var line = new ByteArrayOutputStream();
         if (prints("timestamp", false)) {
             field(line, bytes(record.timestampMs() < 0 ? "NO_TIMESTAMP"
@@ -79,7 +79,7 @@ final class Formatter {
         }
         if (prints("partition", false)) field(line, bytes("Partition:" + record.partition()));
         if (prints("offset", false)) field(line, bytes("Offset:" + record.offset()));
-        if (prints("delivery", false)) field(line, bytes("Delivery:NOT_PRESENT"));
+        if (prints("delivery", false)) field(line, bytes("Delivery:" + (deliveries > 0 ? deliveries : "NOT_PRESENT")));
         if (prints("epoch", false)) field(line, bytes("Epoch:" + record.leaderEpoch()));
         if (prints("headers", false)) field(line, headers(record));
         if (prints("key", false)) field(line, text(keys, record.key()));

@@ -66,7 +66,7 @@ final class GroupTables {
         }
     }
 
-    private static String dash(long number) {
+    static String dash(long number) {
         return number < 0 ? "-" : Long.toString(number);
     }
 
@@ -116,7 +116,7 @@ final class GroupTables {
         return text.isEmpty() ? "-" : text;
     }
 
-    private static String assignment(List<TopicPartition> assigned) {
+    static String assignment(List<TopicPartition> assigned) {
         Map<String, List<Integer>> byTopic = new TreeMap<>();
         for (TopicPartition each : assigned) {
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.session.ClientSettings;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -67,14 +66,8 @@ final class KafkaConsoleConsumer {
         Map<String, String> settings = Tool.settings(given,
                 given.has("--consumer.config") ? "--consumer.config" : "--command-config", "--consumer-property");
         ConsoleConsumerChecks.check(given, settings);
-        Map<String, String> printing = Tool.settings(given, "--formatter-config", "--property");
-        ClientSettings.warn(terminal.err(), printing, Formatter.PROPERTIES);
-        if (given.has("--key-deserializer")) printing.put("key.deserializer", given.get("--key-deserializer", ""));
-        if (given.has("--value-deserializer")) printing.put("value.deserializer",
-                given.get("--value-deserializer", ""));
-        var it = new KafkaConsoleConsumer(terminal,
-                RecordFormatter.of(given.get("--formatter", ""), terminal.out(), printing, given.grammar()),
-                given.number("--max-messages", -1));
+        var it = new KafkaConsoleConsumer(
+                terminal, RecordFormatter.of(terminal, given), given.number("--max-messages", -1));
         int exit = Exit.OK;
         try (Stopping stopping = Stopping.onSignal();
                 var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
@@ -132,7 +125,7 @@ final class KafkaConsoleConsumer {
         Map<TopicPartition, Long> unprinted = new TreeMap<>();
         for (Received each : records) {
             if (countMax < 0 || count < countMax) {
-                formatter.print(each);
+                formatter.print(each, 0);
                 count++;
             } else {
                 unprinted.putIfAbsent(new TopicPartition(each.topic(), each.partition()), each.offset());

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -32,7 +33,8 @@ final class KafkaConsumerGroups {
     private KafkaConsumerGroups() {}
 
     private static Grammar grammar() {
-        return Tool.grammar("kafka-consumer-groups.sh --list|--describe|--reset-offsets|--delete|--delete-offsets")
+        return OffsetReset.options(Tool.grammar(
+                        "kafka-consumer-groups.sh --list|--describe|--reset-offsets|--delete|--delete-offsets")
                 .flag("--list", "names").flag("--describe", "offsets and lag").flag("--delete", "delete groups")
                 .flag("--reset-offsets", "set offsets").flag("--delete-offsets", "forget offsets of topics")
                 .value("--validate-regex", "regex", "whether groups can subscribe by it")
@@ -40,14 +42,7 @@ final class KafkaConsumerGroups {
                 .value("--topic", "topic[:0,1]", "may be repeated").flag("--all-topics", "every topic of the group")
                 .flag("--members", "describe members").flag("--offsets", "describe offsets, the default")
                 .optional("--state", "state", "describe the state; list with it, or only those")
-                .optional("--type", "type", "list with the type, or only those").flag("--verbose", "more")
-                .flag("--dry-run", "only show").flag("--execute", "do it").flag("--export", "as CSV")
-                .flag("--to-earliest", "the first record").flag("--to-latest", "the end")
-                .flag("--to-current", "the offset it has").value("--to-offset", "offset", "that offset")
-                .value("--shift-by", "count", "so many on, or back").value("--to-datetime", "time",
-                        "2026-11-01T00:00:00.000")
-                .value("--by-duration", "duration", "P1DT2H before now")
-                .value("--from-file", "file", "topic,partition,offset lines")
+                .optional("--type", "type", "list with the type, or only those").flag("--verbose", "more"))
                 .value("--timeout", "ms", "how long an answer may take");
     }
 
@@ -55,7 +50,10 @@ final class KafkaConsumerGroups {
         Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (!given.has("--validate-regex")) Tool.needs(given, "--bootstrap-server");
-        check(terminal, given);
+        checkActions(terminal, given);
+        if (ACTIONS.stream().filter(given::has).count() != 1) {
+            throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS));
+        }
         if (given.has("--validate-regex")) return validate(terminal.out(), given.get("--validate-regex", ""));
         try (ClusterClients cluster = Tool.open(terminal, given)) {
             cluster.patient(terminal.err(), given.number("--timeout", -1));
@@ -68,7 +66,7 @@ final class KafkaConsumerGroups {
     }
 
     /// Which options go together.
-    private static void check(Terminal terminal, Arguments given) {
+    static void checkActions(Terminal terminal, Arguments given) {
         if (given.has("--describe")) {
             needsGroup(given, "--describe");
             if (List.of("--members", "--offsets", "--state").stream().filter(given::has).count() > 1) {
@@ -92,9 +90,6 @@ final class KafkaConsumerGroups {
         if (given.has("--reset-offsets")) OffsetReset.check(terminal, given);
         Tool.conflicts(given, "--group", "--all-groups", "--list");
         Tool.conflicts(given, "--topic", "--list", "--describe");
-        if (ACTIONS.stream().filter(given::has).count() != 1) {
-            throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS));
-        }
     }
 
     static void needsGroup(Arguments given, String action) {
@@ -123,16 +118,16 @@ final class KafkaConsumerGroups {
         if (given.has("--describe")) {
             for (String each : names) new GroupTables(terminal, given, cluster).describe(each);
         } else if (given.has("--delete")) {
-            delete(terminal.out(), groups, List.copyOf(names));
+            delete(terminal.out(), "consumer", List.copyOf(names), groups::delete);
         } else if (given.has("--reset-offsets")) {
-            new OffsetReset(given, cluster.admin()).run(terminal, List.copyOf(names));
+            new OffsetReset(given, cluster.admin(), false).run(terminal, List.copyOf(names));
         } else {
             deleteOffsets(terminal.out(), given, cluster, given.get("--group", ""));
         }
     }
 
     /// What `--state` or `--type` ask for, in lower case; empty for all.
-    private static List<String> filter(Arguments given, String option, List<String> known, String what) {
+    static List<String> filter(Arguments given, String option, List<String> known, String what) {
         String text = given.get(option, "").trim();
         var wanted = new ArrayList<String>();
         if (text.isEmpty()) return wanted;
@@ -177,12 +172,13 @@ final class KafkaConsumerGroups {
         }
     }
 
-    private static void delete(PrintStream out, Groups groups, List<String> names) {
+    /// @param kind of the groups, as a word
+    static void delete(PrintStream out, String kind, List<String> names, Consumer<String> deletion) {
         var done = new ArrayList<String>();
         var failed = new TreeMap<String, String>();
         for (String each : names) {
             try {
-                groups.delete(each);
+                deletion.accept(each);
                 done.add(each);
             } catch (Refused refused) {
                 failed.put(each, refused.words());
@@ -190,12 +186,12 @@ final class KafkaConsumerGroups {
         }
         String quoted = "'" + String.join("', '", done) + "'";
         if (failed.isEmpty()) {
-            out.println("Deletion of requested consumer groups (" + quoted + ") was successful.");
+            out.println("Deletion of requested " + kind + " groups (" + quoted + ") was successful.");
             return;
         }
-        out.println("\nError: Deletion of some consumer groups failed:");
+        out.println("\nError: Deletion of some " + kind + " groups failed:");
         failed.forEach((name, why) -> out.println("* Group '" + name + "' could not be deleted due to: " + why));
-        if (!done.isEmpty()) out.println("\nThese consumer groups were deleted successfully: " + quoted);
+        if (!done.isEmpty()) out.println("\nThese " + kind + " groups were deleted successfully: " + quoted);
     }
 
     private static void deleteOffsets(PrintStream out, Arguments given, ClusterClients cluster, String name) {

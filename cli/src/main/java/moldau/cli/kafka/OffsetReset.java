@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.settings.SavedText;
 import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Groups;
@@ -22,7 +23,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 
-/// `kafka-consumer-groups.sh --reset-offsets`: what offsets groups are to have, and giving them those.
+/// `--reset-offsets` of `kafka-consumer-groups.sh` and `kafka-share-groups.sh`:
+/// what offsets groups are to have, and giving them those.
 final class OffsetReset {
     /// As Kafka's tool counts them up.
     private static final List<String> SCENARIOS = List.of("--to-offset", "--to-datetime", "--by-duration",
@@ -31,11 +33,26 @@ final class OffsetReset {
     private final Arguments given;
     private final Admin admin;
     private final Groups groups;
+    private final boolean isOfShares;
 
-    OffsetReset(Arguments given, Admin admin) {
+    /// @param isOfShares whether they are share groups
+    OffsetReset(Arguments given, Admin admin, boolean isOfShares) {
+        this.isOfShares = isOfShares;
         this.given = given;
         this.admin = admin;
         this.groups = admin.groups();
+    }
+
+    /// Adds those that say where to.
+    static Grammar options(Grammar grammar) {
+        return grammar
+                .flag("--dry-run", "only show").flag("--execute", "do it").flag("--export", "as CSV")
+                .flag("--to-earliest", "the first record").flag("--to-latest", "the end")
+                .flag("--to-current", "the offset it has").value("--to-offset", "offset", "that offset")
+                .value("--shift-by", "count", "so many on, or back").value("--to-datetime", "time",
+                        "2026-11-01T00:00:00.000")
+                .value("--by-duration", "duration", "P1DT2H before now")
+                .value("--from-file", "file", "topic,partition,offset lines");
     }
 
     /// Which options go together.
@@ -66,11 +83,23 @@ final class OffsetReset {
             if (!isInactive(terminal, name)) continue;
             SortedMap<TopicPartition, Long> offsets = given.has("--from-file")
                     ? fromFile(name, names.size() > 1) : target(terminal, name);
-            if (given.has("--execute") && !offsets.isEmpty()) groups.commit(name, offsets);
+            if (given.has("--execute") && !offsets.isEmpty()) set(name, offsets);
             then.put(name, offsets);
         }
         if (given.has("--export")) export(terminal, then);
         else table(terminal, then);
+    }
+
+    private void set(String name, SortedMap<TopicPartition, Long> offsets) {
+        if (!isOfShares) groups.commit(name, offsets);
+        else for (Refused each : groups.shares().alterOffsets(name, offsets).values()) throw each;
+    }
+
+    private SortedMap<TopicPartition, Long> current(String name) {
+        var now = new TreeMap<TopicPartition, Long>();
+        if (isOfShares) groups.shares().offsets(name, null).forEach((each, at) -> now.put(each, at.start()));
+        else groups.committed(name).forEach((each, at) -> now.put(each, at.offset()));
+        return now;
     }
 
     private void export(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
@@ -98,7 +127,7 @@ final class OffsetReset {
     private boolean isInactive(Terminal terminal, String name) {
         String state;
         try {
-            state = groups.describe(name).state();
+            state = isOfShares ? groups.shares().describe(name, false).groupState() : groups.describe(name).state();
         } catch (Refused refused) {
             if (refused.code() == Errors.GROUP_ID_NOT_FOUND) return true;
             throw refused;
@@ -138,9 +167,9 @@ final class OffsetReset {
     }
 
     private SortedMap<TopicPartition, Long> target(Terminal terminal, String name) {
-        var now = new TreeMap<TopicPartition, Long>();
-        groups.committed(name).forEach((each, at) -> now.put(each, at.offset()));
+        SortedMap<TopicPartition, Long> now = current(name);
         List<TopicPartition> partitions = partitions(now);
+        now.values().removeIf(offset -> offset < 0);
         SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
         SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         if (given.has("--to-earliest")) return starts;

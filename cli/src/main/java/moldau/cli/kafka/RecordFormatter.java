@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import moldau.base.fault.Malformed;
+import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
+import moldau.cli.session.ClientSettings;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 
 /// What `kafka-console-consumer.sh` prints of a record: Kafka's formatters, under today's names and those
@@ -15,7 +18,19 @@ import moldau.client.Received;
 interface RecordFormatter {
     String TOOLS = "org.apache.kafka.tools.consumer.";
 
-    void print(Received record);
+    /// @param deliveries how often a share group has delivered it; 0 for other readers
+    void print(Received record, int deliveries);
+
+    /// As the options of a console consumer say.
+    static RecordFormatter of(Terminal terminal, Arguments given) {
+        Map<String, String> printing = Tool.settings(given, "--formatter-config", "--property");
+        ClientSettings.warn(terminal.err(), printing, Formatter.PROPERTIES);
+        for (String each : List.of("key", "value")) {
+            String option = "--" + each + "-deserializer";
+            if (given.has(option)) printing.put(each + ".deserializer", given.get(option, ""));
+        }
+        return of(given.get("--formatter", ""), terminal.out(), printing, given.grammar());
+    }
 
     /// @param name of the class; empty for the default one
     /// @param properties of the default one
@@ -24,17 +39,17 @@ interface RecordFormatter {
         return switch (simple(name)) {
             case "", "DefaultMessageFormatter", "LoggingMessageFormatter" ->
                     new Formatter(out, properties)::print;
-            case "NoOpMessageFormatter" -> _ -> {};
+            case "NoOpMessageFormatter" -> (_, _) -> {};
             case "OffsetsMessageFormatter" ->
-                    record -> print(out, CoordinatorText.GROUPS, record, type -> type <= 1);
+                    (record, _) -> print(out, CoordinatorText.GROUPS, record, type -> type <= 1);
             case "GroupMetadataMessageFormatter" ->
-                    record -> print(out, CoordinatorText.GROUPS, record, type -> type == 2);
+                    (record, _) -> print(out, CoordinatorText.GROUPS, record, type -> type == 2);
             case "ShareGroupMessageFormatter" ->
-                    record -> print(out, CoordinatorText.GROUPS, record, type -> type >= 10 && type <= 15);
+                    (record, _) -> print(out, CoordinatorText.GROUPS, record, type -> type >= 10 && type <= 15);
             case "TransactionLogMessageFormatter" ->
-                    record -> print(out, CoordinatorText.TRANSACTIONS, record, _ -> true);
+                    (record, _) -> print(out, CoordinatorText.TRANSACTIONS, record, _ -> true);
             case "ShareGroupStateMessageFormatter" ->
-                    record -> print(out, CoordinatorText.SHARES, record, _ -> true);
+                    (record, _) -> print(out, CoordinatorText.SHARES, record, _ -> true);
             default -> throw grammar.misused("There is no formatter " + name + " here, but " + TOOLS
                     + String.join(", ", List.of("DefaultMessageFormatter", "NoOpMessageFormatter",
                             "OffsetsMessageFormatter", "GroupMetadataMessageFormatter",

@@ -34,7 +34,8 @@ public final class Consume {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau consume TOPIC..."
-                + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition] [-g group] [-f format | -o json]")
+                + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition]"
+                + " [-g group | --share group] [-f format | -o json]")
                 .flag("--from-beginning", "from the first record on")
                 .flag("--latest", "what comes from now on; this is the default")
                 .value("-o,--offset,--output", "offset|json",
@@ -44,12 +45,14 @@ public final class Consume {
                 .flag("--follow", "wait for more at the end; the default, but for a range in several partitions")
                 .value("-p,--partition", "number", "only this partition")
                 .value("-g,--group", "group", "as a member of this group, from where it stopped")
+                .value("--share", "group", "as a worker of this share group: each record goes to one of them")
                 .value("-f,--format", "format", "such as '%t %p %o %k %v\\n'")
                 .flag("--committed", "leave out what transactions did not commit"), words);
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
         if (given.has("--partition") && wanted.only() == null) throw given.grammar().misused("-p is of one topic");
+        if (given.has("--share")) ConsumeQueue.check(given, wanted, span(given));
         return Session.run(terminal, given, wanted.only(), cluster -> consume(terminal, given, cluster, wanted));
     }
 
@@ -95,6 +98,10 @@ public final class Consume {
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
         Printer printer = printer(terminal.out(), given);
+        if (given.has("--share")) {
+            ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING), printer::print);
+            return Exit.OK;
+        }
         var settings = new HashMap<String, String>();
         Session.choose(settings, given, "--committed", "isolation.level", "read_committed");
         try (Stopping stopping = Stopping.onSignal()) {

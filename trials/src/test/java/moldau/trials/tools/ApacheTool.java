@@ -1,5 +1,7 @@
 package moldau.trials.tools;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -11,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import org.apache.kafka.common.utils.internals.Exit;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +24,8 @@ final class ApacheTool {
             Map.entry("kafka-console-producer.sh", "org.apache.kafka.tools.ConsoleProducer"),
             Map.entry("kafka-console-consumer.sh", "org.apache.kafka.tools.consumer.ConsoleConsumer"),
             Map.entry("kafka-consumer-groups.sh", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand"),
+            Map.entry("kafka-share-groups.sh", "org.apache.kafka.tools.consumer.group.ShareGroupCommand"),
+            Map.entry("kafka-console-share-consumer.sh", "org.apache.kafka.tools.consumer.ConsoleShareConsumer"),
             Map.entry("kafka-groups.sh", "org.apache.kafka.tools.GroupsCommand"),
             Map.entry("kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand"),
             Map.entry("kafka-get-offsets.sh", "org.apache.kafka.tools.GetOffsetShell"),

@@ -30,7 +30,7 @@ class ToolLinesTest {
     /// All, or those that somebody who works on them names: `-Dmoldau.scenarios=acls`.
     private static final List<String> SCENARIOS = List.of(System.getProperty("moldau.scenarios",
             "topics,groups,members,consumers,configs,offsets,cluster,controllers,argparse,console,perf,perf-consumer,"
-            + "dirs,users,transactions,acls").split(","));
+            + "dirs,users,transactions,acls,shares").split(","));
     private static final KeptAnswers KEPT = new KeptAnswers("kafka-tools-" + AppInfoParser.getVersion());
 
     private interface Tool {
@@ -106,6 +106,7 @@ class ToolLinesTest {
                 "super.users", "User:ANONYMOUS",
                 "log.dirs", home.resolve("data") + "," + home.resolve("more"),
                 "group.initial.rebalance.delay.ms", "0",
+                "share.coordinator.state.topic.num.partitions", "2",
                 "group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "200");
     }
 

@@ -80,7 +80,7 @@ final class LeaderSession<R> {
     }
 
     /// @param verdicts go along; none that renews
-    void fetch(Endpoint at, Set<TopicIdPartition> wanted, List<Handout.Verdicts<R>> verdicts) {
+    void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, List<Handout.Verdicts<R>> verdicts) {
         if (!at.equals(endpoint)) lose();
         endpoint = at;
         List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.SHARE_SESSION_NOT_FOUND);
@@ -94,16 +94,16 @@ final class LeaderSession<R> {
         known = wanted;
         isFetching = true;
         int during = life;
-        ask(fetchRequest(named, forgotten), (answer, failure) -> {
+        ask(fetchRequest(named, forgotten, recordsMax), (answer, failure) -> {
             isFetching = false;
             fetched(during, (ShareFetchResponse) answer, failure, wanted, sent);
         });
     }
 
     private ShareFetchRequest fetchRequest(
-            Map<TopicIdPartition, List<Handout.Range>> named, Map<TopicIdPartition, List<Handout.Range>> forgotten) {
+            Map<TopicIdPartition, List<Handout.Range>> named, Map<TopicIdPartition, List<Handout.Range>> forgotten,
+            int recordsMax) {
         Settings settings = context.settings();
-        int recordsMax = settings.get(ConsumerSettings.MAX_POLL_RECORDS);
         return new ShareFetchRequest(context.groupId(), member, nextEpoch(),
                 settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS), settings.get(ConsumerSettings.FETCH_MIN_BYTES),
                 Math.max(1, settings.get(ConsumerSettings.FETCH_MAX_BYTES)), recordsMax, recordsMax,

@@ -73,6 +73,7 @@ public final class ShareWorker<R> {
     private boolean keepsOutcomes;
     private int lastAsked = -1;
     private int lockMs = -1;
+    private long wantedMax = Long.MAX_VALUE;
 
     private record Fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {}
 
@@ -146,6 +147,11 @@ public final class ShareWorker<R> {
             unpacked.clear();
             renewed.clear();
         }
+    }
+
+    /// From now on fetches ask for no more than so many records, if that is below `max.poll.records`.
+    public void wantAtMost(long count) {
+        wantedMax = count;
     }
 
     /// Whether something has been said of every record of the last poll.
@@ -256,7 +262,8 @@ public final class ShareWorker<R> {
             if (!session.mayFetch() || at == null) continue;
             counts.fetches.incrementAndGet();
             lastAsked = broker;
-            session.fetch(at, wanted.get(broker), takeUnsent(broker));
+            int recordsMax = Math.clamp(wantedMax, 1, context.settings().get(ConsumerSettings.MAX_POLL_RECORDS));
+            session.fetch(at, wanted.get(broker), recordsMax, takeUnsent(broker));
             if (isExact) return;
         }
     }

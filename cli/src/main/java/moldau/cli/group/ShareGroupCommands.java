@@ -1,0 +1,85 @@
+package moldau.cli.group;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.message.ShareGroupDescribeResponse;
+
+/// What `moldau group describe` and `moldau group members` show of a share group.
+final class ShareGroupCommands {
+    private ShareGroupCommands() {}
+
+    /// @return null if `name` is no share group
+    static ShareGroupDescribeResponse.Group find(ClusterClients cluster, String name) {
+        try {
+            return cluster.admin().groups().shares().describe(name, false);
+        } catch (Refused refused) {
+            if (refused.code() == Errors.GROUP_ID_NOT_FOUND
+                    || refused.code() == Errors.UNSUPPORTED_VERSION) return null;
+            throw refused;
+        }
+    }
+
+    /// Where it is in the partitions with which it has begun.
+    static Map<TopicPartition, Long> starts(ClusterClients cluster, String name) {
+        var starts = new TreeMap<TopicPartition, Long>();
+        cluster.admin().groups().shares().offsets(name, null).forEach((each, standing) -> {
+            if (standing.start() >= 0) starts.put(each, standing.start());
+        });
+        return starts;
+    }
+
+    static int describe(Terminal terminal, ClusterClients cluster, ShareGroupDescribeResponse.Group group,
+            boolean isJson) {
+        var table = new Table("TOPIC", "PARTITION", "START", "LAG", "MEMBERS");
+        var offsets = cluster.admin().groups().shares().offsets(group.groupId(), null);
+        offsets.forEach((each, standing) -> {
+            long members =
+                    group.members().stream().filter(member -> ShareGroups.assigned(member).contains(each)).count();
+            table.row(each.topic(), each.partition(), Group.dash(standing.start()), Group.dash(standing.lag()),
+                    members);
+            if (!isJson) return;
+            terminal.out().println(new Json().begin().put("group", group.groupId()).put("type", "share")
+                    .put("state", group.groupState()).put("epoch", group.groupEpoch())
+                    .put("topic", each.topic()).put("partition", each.partition())
+                    .put("start", standing.start()).put("lag", standing.lag()).put("members", members).end());
+        });
+        if (isJson) return Exit.OK;
+        boolean isKnown = offsets.values().stream().allMatch(each -> each.lag() >= 0);
+        long lag = offsets.values().stream().mapToLong(each -> Math.max(0, each.lag())).sum();
+        terminal.out().println(group.groupId() + ": " + group.groupState() + ", members " + group.members().size()
+                + ", lag " + (isKnown ? lag : "at least " + lag) + ", share group at epoch " + group.groupEpoch());
+        if (offsets.isEmpty()) return Exit.OK;
+        terminal.out().println();
+        table.print(terminal.out());
+        return Exit.OK;
+    }
+
+    static int members(Terminal terminal, ShareGroupDescribeResponse.Group group, boolean isJson) {
+        var table = new Table("MEMBER", "CLIENT", "HOST", "EPOCH", "HAS");
+        for (ShareGroupDescribeResponse.Member each : group.members()) {
+            List<TopicPartition> has = List.copyOf(ShareGroups.assigned(each));
+            table.row(each.memberId(), each.clientId(), each.clientHost(), each.memberEpoch(),
+                    GroupMembers.partitions(has));
+            if (!isJson) continue;
+            Json json = new Json().begin().put("group", group.groupId()).put("member", each.memberId())
+                    .put("rack", each.rackId()).put("client", each.clientId()).put("host", each.clientHost())
+                    .put("speaks", "share").put("epoch", each.memberEpoch()).beginList("topics");
+            each.subscribedTopicNames().forEach(json::add);
+            GroupMembers.list(json.endList(), "has", has);
+            terminal.out().println(json.end());
+        }
+        if (!isJson && !group.members().isEmpty()) table.print(terminal.out());
+        else if (!isJson && terminal.outIsPerson()) terminal.out().println("no members");
+        return Exit.OK;
+    }
+}

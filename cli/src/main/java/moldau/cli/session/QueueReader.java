@@ -1,0 +1,91 @@
+package moldau.cli.session;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Output;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Received;
+import moldau.client.Shape;
+import moldau.client.TopicPartition;
+import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.AcknowledgeType;
+import moldau.client.engine.share.ShareWorker;
+
+/// Prints the records of a queue as a member of a share group. It takes no more than it is to print, and says what
+/// became of a record only when that has left this process.
+public final class QueueReader implements AutoCloseable {
+    private static final Duration WAIT = Duration.ofMillis(200);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Terminal terminal;
+    private final ShareWorker<Job> worker;
+    private long count;
+
+    /// @param deliveries how often it has been delivered, this time included
+    public record Job(Received record, int deliveries) {}
+
+    /// @param settings of the connection, with `group.id`
+    public QueueReader(Terminal terminal, Map<String, String> settings, Collection<String> topics) {
+        var all = new HashMap<>(settings);
+        all.putIfAbsent(ConsumerSettings.SHARE_ACQUIRE_MODE.key(), "record_limit");
+        this.terminal = terminal;
+        this.worker = new ShareWorker<>(all,
+                (partition, batch, at, deliveries) -> new Job(Shape.RECEIVED.of(partition, batch, at), deliveries),
+                        () -> {});
+        worker.keepOutcomes(true);
+        worker.subscribe(topics);
+    }
+
+    /// Takes what comes within a moment.
+    ///
+    /// @param countMax how many are to be printed in all
+    /// @param print says what became of each
+    /// @return whether anything came
+    public boolean read(long countMax, Function<Job, AcknowledgeType> print) {
+        worker.wantAtMost(countMax - count);
+        Map<TopicPartition, List<Job>> taken = worker.poll(WAIT);
+        var verdicts = new ArrayList<Runnable>();
+        try {
+            taken.forEach((partition, jobs) -> jobs.forEach(job -> {
+                AcknowledgeType type = count < countMax ? print.apply(job) : AcknowledgeType.RELEASE;
+                if (count < countMax) count++;
+                verdicts.add(() -> worker.acknowledge(partition, job.record.offset(), true, type.id));
+            }));
+        } finally {
+            // This flushes.
+            if (!terminal.out().checkError()) verdicts.forEach(Runnable::run);
+        }
+        if (!worker.isDecided()) throw Failure.of(Exit.FAILED, "OUTPUT",
+                "the output is closed: what was not written comes again");
+        worker.commitLater();
+        warn();
+        if (taken.isEmpty()) Output.endIfUnread();
+        return !taken.isEmpty();
+    }
+
+    /// How many records were printed.
+    public long count() {
+        return count;
+    }
+
+    private void warn() {
+        for (ShareWorker.Outcome each = worker.nextOutcome(); each != null; each = worker.nextOutcome()) {
+            if (each.failure() == null) continue;
+            terminal.err().println("% " + each.offsets().size() + " printed records may come again: "
+                    + each.failure().getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close(PATIENCE);
+        warn();
+    }
+}

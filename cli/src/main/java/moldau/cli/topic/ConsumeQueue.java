@@ -1,0 +1,80 @@
+package moldau.cli.topic;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Consumer;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.QueueReader;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.AcknowledgeType;
+import moldau.wire.Errors;
+
+/// `moldau consume TOPIC... --share GROUP`: works a queue off by printing it.
+final class ConsumeQueue {
+    private ConsumeQueue() {}
+
+    /// What a share group decides itself is not taken.
+    static void check(Arguments given, Wanted wanted, Span span) {
+        given.exclude("--share", "--group", "--partition");
+        if (wanted.pattern() != null) throw given.grammar().misused("a share group reads topics by name only");
+        if (!span.equals(Span.BEGINNING) && !span.equals(Span.LATEST)) {
+            throw given.grammar().misused("a share group goes on where it stopped")
+                    .hint("to put it elsewhere", "moldau group reset --help");
+        }
+        if (given.has("--committed")) {
+            throw given.grammar().misused("what a share group sees is a setting of the group").hint("to set it",
+                    "kafka-configs.sh --alter --entity-type groups --entity-name " + given.get("--share", "")
+                            + " --add-config share.isolation.level=read_committed");
+        }
+    }
+
+    /// @param fromBeginning for partitions with which the group has not begun
+    static void run(Terminal terminal, Arguments given, ClusterClients cluster, List<String> topics,
+            boolean fromBeginning, Consumer<Received> print) {
+        String group = given.get("--share", "");
+        var partitions = new ArrayList<TopicPartition>();
+        for (String each : topics) partitions.addAll(cluster.admin().partitions(each));
+        ShareGroups shares = cluster.admin().groups().shares();
+        if (fromBeginning) begin(cluster.admin(), group, partitions);
+        var settings = new HashMap<>(cluster.settings());
+        Session.choose(settings, given, "--share", "group.id", group);
+        long max = given.number("--max", Long.MAX_VALUE);
+        try (Stopping stopping = Stopping.onSignal(); var reader = new QueueReader(terminal, settings, topics)) {
+            while (reader.count() < max && !stopping.isAsked()) {
+                boolean came = reader.read(max, job -> {
+                    print.accept(job.record());
+                    return AcknowledgeType.ACCEPT;
+                });
+                if (came || !given.has("--exit")) continue;
+                if (shares.offsets(group, partitions).values().stream().allMatch(each -> each.lag() == 0)) return;
+            }
+        }
+    }
+
+    private static void begin(moldau.client.Admin admin, String group, List<TopicPartition> partitions) {
+        ShareGroups shares = admin.groups().shares();
+        var fresh = new ArrayList<TopicPartition>();
+        shares.offsets(group, partitions).forEach((each, standing) -> {
+            if (standing.start() < 0) fresh.add(each);
+        });
+        if (fresh.isEmpty()) return;
+        try {
+            for (Refused each : shares.alterOffsets(group,
+                    admin.offsets(fresh, moldau.client.Admin.EARLIEST)).values()) throw each;
+        } catch (Refused refused) {
+            if (refused.code() != Errors.NON_EMPTY_GROUP) throw refused;
+            throw Failure.usage("share group " + group + " has members, so its settings say where it begins with "
+                    + fresh)
+                    .hint("to join them", "leave out --from-beginning");
+        }
+    }
+}
