@@ -1,0 +1,286 @@
+package moldau.trials.clients;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import moldau.client.TopicPartition;
+import moldau.client.admin.AlterConfigOp;
+import moldau.client.admin.ConfigEntry;
+import moldau.client.admin.ListShareGroupOffsetsSpec;
+import moldau.client.admin.RecordsToDelete;
+import moldau.client.admin.SharePartitionOffsetInfo;
+import moldau.client.common.TopicIdPartition;
+import moldau.client.common.config.ConfigException;
+import moldau.client.common.errors.GroupMaxSizeReachedException;
+import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.InvalidTopicException;
+import moldau.client.common.errors.RecordDeserializationException;
+import moldau.client.common.errors.SerializationException;
+import moldau.client.common.errors.UnknownTopicIdException;
+import moldau.client.common.errors.WakeupException;
+import moldau.client.common.serialization.Deserializer;
+import moldau.client.common.serialization.StringDeserializer;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.consumer.AcknowledgeType;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.ConsumerRecords;
+import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import moldau.cli.Main;
+import moldau.cli.terminal.Terminal;
+import moldau.client.admin.Admin;
+import moldau.client.admin.NewTopic;
+import moldau.client.common.Uuid;
+import moldau.client.common.config.ConfigResource;
+
+/// Our share consumer on a node: what each call sends, returns and throws.
+@Timeout(120)
+class ShareConsumerCallsTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration SHORT = Duration.ofMillis(150);
+
+    @TempDir
+    static Path home;
+    private static LoneNode node;
+    private static Admin admin;
+    private static KafkaProducer<String, String> producer;
+
+    @BeforeAll
+    static void start() {
+        node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "2", "group.share.max.size",
+                "2",
+                "group.share.min.record.lock.duration.ms", "1000", "group.share.assignment.interval.ms", "0",
+                "auto.create.topics.enable", "false"));
+        admin = Admin.create(Map.of("bootstrap.servers", node.address()));
+        producer = new KafkaProducer<>(Map.of("bootstrap.servers", node.address(), "linger.ms", 10_000),
+                new StringSerializer(), new StringSerializer());
+    }
+
+    @AfterAll
+    static void stop() {
+        producer.close();
+        admin.close();
+        node.close();
+    }
+
+    @Test
+    void implicitlyAPollAcceptsTheOneBeforeAndCloseDoesNot() throws Exception {
+        Uuid id = queue("implicit", "a");
+        var heard = new ArrayList<Object>();
+        try (var worker = worker("implicit")) {
+            worker.setAcknowledgementCommitCallback((offsets, failure) -> {
+                heard.add(failure == null ? offsets : failure);
+                heard.add(assertThrows(IllegalStateException.class, worker::commitAsync).getClass());
+            });
+            assertEquals(Optional.empty(), worker.acquisitionLockTimeoutMs());
+            ConsumerRecord<String, String> first = worker.poll(LONG).iterator().next();
+            assertEquals(Optional.of(30_000), worker.acquisitionLockTimeoutMs());
+            assertThrows(IllegalStateException.class, () -> worker.acknowledge(first));
+            send("implicit", "b");
+            assertEquals("b#1", shown(worker.poll(LONG)));
+        }
+        assertEquals(
+                List.of(Map.of(new TopicIdPartition(id, 0, "implicit"), Set.of(0L)), IllegalStateException.class),
+                        heard);
+        try (var next = worker("implicit")) {
+            assertEquals("b#2", shown(next.poll(LONG)));
+            assertEquals(Map.of(new TopicIdPartition(id, 0, "implicit"), Optional.empty()), next.commitSync());
+            assertEquals(Map.of(), next.commitSync());
+        }
+        assertEquals(new SharePartitionOffsetInfo(2, Optional.of(0), Optional.of(0L)), progress("implicit"));
+    }
+
+    @Test
+    void explicitlyEveryRecordNeedsAWordAndHasOne() throws Exception {
+        queue("explicit", "a", "b", "c");
+        try (var worker = worker("explicit", "share.acknowledgement.mode", "explicit")) {
+            var records = worker.poll(LONG).records(new TopicPartition("explicit", 0));
+            worker.acknowledge(records.get(0), AcknowledgeType.REJECT);
+            worker.acknowledge(records.get(0), AcknowledgeType.RELEASE);
+            worker.acknowledge(records.get(2));
+            worker.commitAsync();
+            assertThrows(IllegalStateException.class, () -> worker.acknowledge(records.get(2)));
+            assertThrows(IllegalStateException.class,
+                    () -> worker.acknowledge("explicit", 0, 1, AcknowledgeType.ACCEPT));
+            assertThrows(IllegalStateException.class, () -> worker.poll(LONG));
+            worker.acknowledge(records.get(1), AcknowledgeType.REJECT);
+            assertEquals("a#2", shown(worker.poll(LONG)));
+            assertEquals(Optional.of(1L), progress("explicit").lag());
+        }
+    }
+
+    @Test
+    void whatCannotBeDeserializedComesAgainUntilItIsRejected() throws Exception {
+        queue("poison", "a", "bad", "c");
+        Deserializer<String> picky = (_, bytes) -> {
+            if (bytes.length > 1) throw new SerializationException("too long");
+            return new String(bytes, StandardCharsets.UTF_8);
+        };
+        try (var worker = new KafkaShareConsumer<>(
+                settings("poison", "share.acknowledgement.mode", "explicit"), new StringDeserializer(), picky)) {
+            worker.subscribe(List.of("poison"));
+            assertEquals("a#1", accepted(worker));
+            assertEquals(1, assertThrows(RecordDeserializationException.class, () -> worker.poll(LONG)).offset());
+            assertEquals("c#1", accepted(worker));
+            assertEquals(1, assertThrows(RecordDeserializationException.class, () -> worker.poll(LONG)).offset());
+            assertThrows(IllegalStateException.class, () -> worker.acknowledge("poison", 0, 2, AcknowledgeType.REJECT));
+            worker.acknowledge("poison", 0, 1, AcknowledgeType.REJECT);
+            worker.commitSync();
+            assertEquals(3, progress("poison").startOffset());
+        }
+    }
+
+    @Test
+    void aRenewedRecordStaysWithItsWorkerBeyondItsFirstLock() throws Exception {
+        queue("long", "a");
+        set("long", "share.record.lock.duration.ms", "3000");
+        try (var worker = worker("long", "share.acknowledgement.mode", "explicit")) {
+            ConsumerRecords<String, String> records = worker.poll(LONG);
+            for (long until = System.nanoTime() + 3_100_000_000L; System.nanoTime() < until; ) {
+                records.forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
+                records = worker.poll(SHORT);
+                assertTrue(records.isEmpty() || shown(records).equals("a#1"), shown(records));
+            }
+            if (records.isEmpty()) records = worker.poll(LONG);
+            records.forEach(worker::acknowledge);
+            assertEquals("a#1", shown(records));
+            assertEquals(List.of(Optional.empty()), List.copyOf(worker.commitSync().values()));
+        }
+    }
+
+    @Test
+    void twoWorkersShareABatchIfTheNumberIsALimitAndAThirdIsOneTooMany() throws Exception {
+        queue("exact", "a", "b", "c", "d", "e");
+        try (var one = worker("exact", "share.acquire.mode", "record_limit", "max.poll.records", "2");
+                var two = worker("exact", "max.poll.records", "1"); var three = worker("exact")) {
+            assertEquals("a#1 b#1", shown(one.poll(LONG)));
+            assertEquals("c#1 d#1 e#1", shown(two.poll(LONG)));
+            assertThrows(GroupMaxSizeReachedException.class, () -> three.poll(LONG));
+            assertEquals(2, admin.describeShareGroups(List.of("exact")).all().get().get("exact").members().size());
+            one.unsubscribe();
+            assertEquals("a#2 b#2", shown(two.poll(LONG)));
+        }
+    }
+
+    @Test
+    void recordsDeletedUnderAGroupArePassedOverAndATopicThatIsGoneIsSaid() throws Exception {
+        queue("gone", "a", "b", "c");
+        admin.deleteRecords(Map.of(new TopicPartition("gone", 0), RecordsToDelete.beforeOffset(2))).all().get();
+        try (var worker = worker("gone")) {
+            assertEquals("c#1", shown(worker.poll(LONG)));
+            admin.deleteTopics(List.of("gone")).all().get();
+            assertInstanceOf(UnknownTopicIdException.class,
+                    worker.commitSync().values().iterator().next().orElseThrow());
+            assertTrue(worker.poll(SHORT).isEmpty());
+        }
+    }
+
+    @Test
+    void whatIsWrongIsThrown() {
+        assertThrows(ConfigException.class, () -> worker("wrong", "auto.offset.reset", "earliest"));
+        try (var worker = worker("wrong")) {
+            worker.wakeup();
+            assertThrows(WakeupException.class, () -> worker.poll(LONG));
+            Thread.currentThread().interrupt();
+            assertThrows(InterruptException.class, () -> worker.poll(LONG));
+            assertTrue(Thread.interrupted());
+            worker.subscribe(List.of("no name"));
+            assertEquals(Set.of("no name"),
+                    assertThrows(InvalidTopicException.class, () -> worker.poll(LONG)).invalidTopics());
+            worker.subscribe(List.of());
+            assertThrows(IllegalStateException.class, () -> worker.poll(LONG));
+        }
+    }
+
+    @Test
+    void theCommandTakesNoMoreThanItPrints() throws Exception {
+        queue("lines", "a", "b", "c");
+        assertEquals("a\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "-n", "1"));
+        assertTrue(moldau("group", "describe", "people").startsWith("people: Empty, members 0, lag 2, share group"));
+        assertEquals("b\nc\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "--exit"));
+        moldau("group", "reset", "people", "--to", "-1", "--yes");
+        assertEquals("c\n", moldau("consume", "lines", "--share", "people", "--exit"));
+        assertEquals("deleted people\n", moldau("group", "delete", "people", "--yes"));
+    }
+
+    private static String moldau(String... words) {
+        var out = new ByteArrayOutputStream();
+        var to = new PrintStream(out, true, StandardCharsets.UTF_8);
+        var terminal = new Terminal(InputStream.nullInputStream(), to, to, Map.of(), false,
+                false, false);
+        assertEquals(0, Main.run(terminal,
+                Stream.concat(Stream.of(words), Stream.of("-b", node.address())).toList()),
+                out::toString);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /// A topic with one batch, and a group of the same name that begins at its first record.
+    private static Uuid queue(String name, String... values) throws Exception {
+        set(name, "share.auto.offset.reset", "earliest");
+        Uuid id = admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).topicId(name).get();
+        send(name, values);
+        return id;
+    }
+
+    private static void set(String group, String key, String value) throws Exception {
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
+                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
+    }
+
+    private static void send(String topic, String... values) {
+        for (String each : values) producer.send(new ProducerRecord<>(topic, each));
+        producer.flush();
+    }
+
+    private static Map<String, Object> settings(String group, String... more) {
+        var all = new HashMap<String, Object>(
+                Map.of("bootstrap.servers", node.address(), "group.id", group, "fetch.max.wait.ms", 50));
+        for (int i = 0; i < more.length; i += 2) all.put(more[i], more[i + 1]);
+        return all;
+    }
+
+    private static KafkaShareConsumer<String, String> worker(String name, String... more) {
+        var worker = new KafkaShareConsumer<>(settings(name, more), new StringDeserializer(), new StringDeserializer());
+        worker.subscribe(List.of(name));
+        return worker;
+    }
+
+    private static String accepted(KafkaShareConsumer<String, String> worker) {
+        ConsumerRecords<String, String> records = worker.poll(LONG);
+        records.forEach(worker::acknowledge);
+        return shown(records);
+    }
+
+    private static String shown(ConsumerRecords<String, String> records) {
+        var all = new StringJoiner(" ");
+        records.forEach(each -> all.add(each.value() + "#" + each.deliveryCount().orElseThrow()));
+        return all.toString();
+    }
+
+    private static SharePartitionOffsetInfo progress(String name) throws Exception {
+        return admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(name).get().get(new TopicPartition(name, 0));
+    }
+}
