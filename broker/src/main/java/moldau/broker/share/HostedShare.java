@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Loop;
-import moldau.base.Printable;
 import moldau.base.Task;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.partition.Partition;
@@ -23,8 +22,6 @@ import moldau.state.share.StateAnswer;
 import moldau.state.share.StateBatch;
 import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One share partition on a partition that we lead, in one leader epoch. On the partition's loop.
 ///
@@ -38,7 +35,6 @@ final class HostedShare {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
             "The member holds no record of this partition: its locks have run out, or the leader has changed.");
 
-    private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
     private static final int DEAD_LETTERS_AT_ONCE = 500;
 
@@ -110,11 +106,7 @@ final class HostedShare {
 
     /// Members cannot make sense of a coordinator that is missing: for them there is nothing yet.
     private void cannotLoad(StateAnswer refusal) {
-        if (ShareStates.isUnavailable(refusal.error())) {
-            LOG.warn("Share group {} gets nothing of {}: its share coordinator cannot be had", group(), partition);
-        } else {
-            loadFailure = objection(refusal);
-        }
+        if (!ShareStates.isUnavailable(refusal.error())) loadFailure = objection(refusal);
         end(Errors.NONE);
     }
 
@@ -285,9 +277,5 @@ final class HostedShare {
 
     private ShareGroupConfigs.Terms terms() {
         return means.configs().terms(key.group());
-    }
-
-    private String group() {
-        return Printable.escape(key.group());
     }
 }

@@ -7,6 +7,7 @@ import moldau.base.Task;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.ShareCoordinators;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -14,10 +15,13 @@ import moldau.state.cluster.TopicImage;
 import moldau.state.share.StateAnswer;
 import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The way from one loop to the share coordinator of any share partition, in this broker or another. Answers come
 /// on that loop, and never from within the question.
 public final class ShareStates implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(ShareStates.class);
     /// Clients wait 30 seconds for what waits for this.
     private static final long PATIENCE_MS = 20_000;
     private static final long PAUSE_MS_MIN = 20;
@@ -28,6 +32,7 @@ public final class ShareStates implements Component {
     private final IntFunction<ShareCoordinators> coordinators;
     private final Brokers brokers;
     private final Task createTopic;
+    private final Seldom troubles;
     private boolean isStopped;
 
     /// @param coordinators of the loop with that index
@@ -40,6 +45,7 @@ public final class ShareStates implements Component {
         this.coordinators = coordinators;
         this.brokers = brokers;
         this.createTopic = createTopic;
+        this.troubles = new Seldom(shard.clock());
     }
 
     /// Asks until there is an answer that asking again would not change, or patience is over.
@@ -53,6 +59,7 @@ public final class ShareStates implements Component {
             boolean mayPass = isUnavailable(it.error()) || it.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
                     && shard.image().topic(question.key().topicId()) != null;
             if (!mayPass || shard.clock().nowMs() + pauseMs >= untilMs) {
+                if (mayPass) complain(it);
                 answer.accept(it);
                 return;
             }
@@ -60,6 +67,13 @@ public final class ShareStates implements Component {
                 if (!isStopped) ask(question, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
             });
         });
+    }
+
+    private void complain(StateAnswer last) {
+        if (!troubles.isDue("unavailable")) return;
+        LOG.warn("Share groups wait for {}: {}", CoordinatorTopics.SHARES,
+                shard.image().topic(CoordinatorTopics.SHARES) != null ? Errors.message(last.error())
+                        : "it cannot be made with fewer brokers than share.coordinator.state.topic.replication.factor");
     }
 
     /// Whether an error says that no coordinator could be had.

@@ -257,10 +257,14 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         Duration limited = Patience.limited(timeout);
         if (user.isClosed()) return;
         run(() -> {
+            // What was said is still sent, or records that are done would come again.
+            boolean wasInterrupted = Thread.interrupted();
             try (plugins) {
                 user.close();
                 engine.close(limited);
                 callBack();
+            } finally {
+                if (wasInterrupted) Thread.currentThread().interrupt();
             }
         });
     }

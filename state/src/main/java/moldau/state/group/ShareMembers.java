@@ -202,8 +202,7 @@ public final class ShareMembers {
         // Who names its topics or is in an earlier epoch may have missed an answer.
         boolean isNews = !target.equals(before.assignment())
                 || beat.request.subscribedTopicNames() != null || beat.request.memberEpoch() != before.epoch();
-        int intervalMs = beat.limits.heartbeatIntervalMs();
-        if (!isSettled) intervalMs = (int) Math.min(intervalMs, Math.max(SOON_MS, pauseMs(group, beat)));
+        int intervalMs = isSettled ? beat.limits.heartbeatIntervalMs() : soonMs(group, beat);
         var answer = ShareGroupHeartbeatResponse.DEFAULT
                 .withMemberId(beat.member())
                 .withMemberEpoch(epoch)
@@ -213,6 +212,13 @@ public final class ShareMembers {
         return Decision.of(
                 now.equals(before) ? List.of() : List.of(ShareGroupRecords.standing(group.id(), beat.member(), now)),
                 new ShareErrands<>(answer, isSettled ? List.of() : errands(group, beat)));
+    }
+
+    /// When something is about to change. If that takes long, members ask less and less often.
+    private static int soonMs(ShareGroup group, Beat beat) {
+        long pauseMs = pauseMs(group, beat);
+        long waitMs = pauseMs > 0 ? pauseMs : (beat.caller.wallMs() - group.targetWallMs()) / 4;
+        return (int) Math.min(beat.limits.heartbeatIntervalMs(), Math.max(SOON_MS, waitMs));
     }
 
     private List<StateQuestion> errands(ShareGroup group, Beat beat) {
