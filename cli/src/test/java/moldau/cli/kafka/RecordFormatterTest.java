@@ -28,7 +28,7 @@ class RecordFormatterTest {
     private static String printed(String formatter, byte[] key, byte[] value) {
         var out = new ByteArrayOutputStream();
         RecordFormatter.of(formatter, new PrintStream(out, true, UTF_8), Map.of(), GRAMMAR).print(
-                new Received("__consumer_offsets", 0, 9, 1, false, key, value, List.of(), 0));
+                new Received("__consumer_offsets", 0, 9, 1, false, key, value, List.of(), 0), 0);
         return out.toString(UTF_8);
     }
 
