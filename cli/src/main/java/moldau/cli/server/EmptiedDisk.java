@@ -32,7 +32,7 @@ import moldau.state.cluster.Features;
 /// the address of the old one.
 final class EmptiedDisk {
     private static final String CONTROLLERS = QuorumSettings.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS.key();
-    private static final String PATIENCE_MS = "10000";
+    private static final int PATIENCE_MS = 15_000;
 
     private final Arguments given;
     private final Path file;
@@ -62,7 +62,7 @@ final class EmptiedDisk {
     ///
     /// @throws Failure if the cluster is not found; nothing is changed then
     void rejoin(Terminal terminal) {
-        Found found = find();
+        Found found = find(terminal);
         expectOwn(found.clusterId());
         var controllers = new LinkedHashSet<>(List.of(settings.getOrDefault(CONTROLLERS, "").split("\\s*,\\s*")));
         controllers.addAll(Place.controllers(found.quorum()));
@@ -79,12 +79,12 @@ final class EmptiedDisk {
                 + " goes back to its cluster, and copies what it held from the others");
     }
 
-    private Found find() {
+    private Found find(Terminal terminal) {
         String why = "it knows of no other node";
         for (ClusterClients each : ways()) {
             try (each) {
-                each.prefer("default.api.timeout.ms", PATIENCE_MS);
-                each.prefer("request.timeout.ms", PATIENCE_MS);
+                // The others may be starting at this very moment.
+                each.patient(terminal.err(), PATIENCE_MS);
                 return new Found(each.admin().describeCluster().clusterId(), each.admin().quorum().describe());
             } catch (Refused | Unreachable e) {
                 why = e.getMessage();
