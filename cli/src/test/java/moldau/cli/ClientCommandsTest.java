@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import moldau.cli.terminal.Exit;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
