@@ -33,6 +33,7 @@ import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.ValueTimestampHeaders;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.apache.kafka.streams.state.WindowStore;
 
@@ -83,6 +84,10 @@ public final class Legacy implements BiFunction<Path, Long, List<String>> {
                 Stores.persistentKeyValueStore("values"), text, text), "fill");
         topology.addStateStore(Stores.timestampedKeyValueStoreBuilder(
                 Stores.persistentTimestampedKeyValueStore("timed"), text, text), "fill");
+        topology.addStateStore(Stores.timestampedKeyValueStoreBuilder(
+                Stores.persistentKeyValueStore("untimed"), text, text), "fill");
+        topology.addStateStore(Stores.timestampedWindowStoreWithHeadersBuilder(
+                Stores.persistentTimestampedWindowStore("headless", RETENTION, SIZE, false), text, text), "fill");
         topology.addStateStore(Stores.windowStoreBuilder(Stores.persistentWindowStore(
                 "windows", RETENTION, SIZE, false), text, text), "fill");
         topology.addStateStore(Stores.sessionStoreBuilder(
@@ -108,6 +113,10 @@ public final class Legacy implements BiFunction<Path, Long, List<String>> {
             values.put(key, value);
             TimestampedKeyValueStore<String, String> timed = context().getStateStore("timed");
             timed.put(key, ValueAndTimestamp.make(value, time));
+            TimestampedKeyValueStore<String, String> untimed = context().getStateStore("untimed");
+            untimed.put(key, ValueAndTimestamp.make(value, time));
+            WindowStore<String, ValueTimestampHeaders<String>> headless = context().getStateStore("headless");
+            headless.put(key, ValueTimestampHeaders.make(value, time, record.headers()), start);
             WindowStore<String, String> windows = context().getStateStore("windows");
             windows.put(key, value, start);
             SessionStore<String, String> sessions = context().getStateStore("sessions");
@@ -125,6 +134,8 @@ public final class Legacy implements BiFunction<Path, Long, List<String>> {
         all(found, driver.<String, String>getTimestampedKeyValueStore("timed").all());
         all(found, driver.<String, String>getWindowStore("windows").all());
         all(found, driver.<String, String>getTimestampedWindowStore("closing").all());
+        all(found, driver.<String, String>getTimestampedKeyValueStore("untimed").all());
+        all(found, driver.<String, String>getTimestampedWindowStore("headless").all());
         for (String key : KEYS) {
             all(found, driver.<String, String>getSessionStore("sessions").fetch(key));
             for (long time = 0; time < 400_000; time += 50_000) {

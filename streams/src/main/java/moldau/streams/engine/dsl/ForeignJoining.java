@@ -154,7 +154,15 @@ record ForeignJoining<K, V, KO, VO, VR>(
     private StreamPartitioner<KO, Reference<K>> toForeign() {
         StreamPartitioner<KO, Void> given = asked.otherPartitioner();
         return given == null ? null : (topic, key, _, numPartitions) ->
-                given.partitions(topic, key, null, numPartitions);
+                one(given.partitions(topic, key, null, numPartitions));
+    }
+
+    private static Optional<Set<Integer>> one(Optional<Set<Integer>> chosen) {
+        if (chosen.isPresent() && chosen.get().size() != 1) {
+            throw new IllegalArgumentException("A row of a table lies in one partition, but the partitioner of a join"
+                    + " by foreign key chose " + chosen.get() + ".");
+        }
+        return chosen;
     }
 
     /// Answers go to the partition that asked, however the left table is partitioned.
@@ -162,7 +170,7 @@ record ForeignJoining<K, V, KO, VO, VR>(
         StreamPartitioner<K, Void> given = asked.partitioner();
         return (topic, key, answer, numPartitions) -> {
             if (given != null) {
-                return given.partitions(topic, key, null, numPartitions);
+                return one(given.partitions(topic, key, null, numPartitions));
             }
             return answer.partition() == null
                     ? Optional.empty() : Optional.of(Set.of(answer.partition()));

@@ -64,6 +64,11 @@ final class DiskBase {
     private final ColumnFamilyHandle data;
     private final ColumnFamilyHandle offsets;
     private final RocksDB db;
+    private final DiskValues values;
+
+    /// Moldau's first release changed no values, but wrote timestamps and headers into any family. Such a database
+    /// goes on so, and stays known by a position that no zero follows.
+    private final boolean isOfFirstRelease;
     private final Set<DiskEntries> iterators = ConcurrentHashMap.newKeySet();
     /// Readers of other threads hold it, since a closed database must not be touched.
     private final StampedLock open = new StampedLock();
@@ -79,7 +84,8 @@ final class DiskBase {
         RocksDB.loadLibrary();
     }
 
-    DiskBase(String store, File directory, ValueLayout layout, Map<String, Object> configs) {
+    DiskBase(String store, File directory, DiskValues asked, Map<String, Object> configs) {
+        ValueLayout layout = asked.kept();
         this.store = store;
         this.directory = directory;
         this.options = new DiskOptions(store, configs);
@@ -97,6 +103,8 @@ final class DiskBase {
             db = open(names);
             data = families.get(wanted);
             offsets = families.get("offsets");
+            isOfFirstRelease = asked.areChanged() && DiskPosition.endsAtOnce(db.get(offsets, POSITION));
+            values = isOfFirstRelease ? DiskValues.unchanged(layout) : asked;
             convert(layout);
         } catch (IOException | RocksDBException failed) {
             throw error("open", failed);
@@ -190,7 +198,7 @@ final class DiskBase {
         long stamp = open.readLock();
         try {
             mustBeOpen();
-            return db.get(data, key);
+            return values.read(db.get(data, key));
         } catch (RocksDBException failed) {
             throw error("read", failed);
         } finally {
@@ -199,7 +207,8 @@ final class DiskBase {
     }
 
     /// @param value null deletes
-    void put(byte[] key, byte[] value) {
+    void put(byte[] key, byte[] shown) {
+        byte[] value = values.written(shown);
         settle();
         mustBeOpen();
         if (gathered != null) {
@@ -236,7 +245,7 @@ final class DiskBase {
         // A key that comes after the one before finds its place in memory at once.
         all.sort(BY_KEY);
         for (int from = 0; from < all.size(); from += BATCH_ENTRIES) {
-            putAll(all.subList(from, Math.min(all.size(), from + BATCH_ENTRIES)));
+            write(all.subList(from, Math.min(all.size(), from + BATCH_ENTRIES)));
         }
     }
 
@@ -244,7 +253,7 @@ final class DiskBase {
     void fill(Collection<KeyValue<byte[], byte[]>> entries) {
         synchronized (load) {
             isLoading = true;
-            if (load.add(entries)) settle();
+            if (load.add(values.written(entries))) settle();
         }
     }
 
@@ -255,7 +264,7 @@ final class DiskBase {
             if (!isLoading) return;
             List<KeyValue<byte[], byte[]>> sorted = load.take();
             if (DiskLoad.areMany(sorted)) ingest(sorted);
-            else putAll(sorted);
+            else write(sorted);
             isLoading = false;
         }
     }
@@ -272,7 +281,12 @@ final class DiskBase {
     }
 
     /// Writes many entries at once; null values delete.
-    void putAll(Iterable<KeyValue<byte[], byte[]>> entries) {
+    void putAll(Collection<KeyValue<byte[], byte[]>> entries) {
+        settle();
+        write(values.written(entries));
+    }
+
+    private void write(Iterable<KeyValue<byte[], byte[]>> entries) {
         mustBeOpen();
         try (WriteBatch batch = new WriteBatch()) {
             for (KeyValue<byte[], byte[]> entry : entries) {
@@ -295,7 +309,7 @@ final class DiskBase {
         try {
             mustBeOpen();
             DiskEntries entries =
-                    new DiskEntries(db.newIterator(data), from, to, backwards, iterators::remove);
+                    new DiskEntries(db.newIterator(data), from, to, backwards, values, iterators::remove);
             iterators.add(entries);
             return entries;
         } finally {
@@ -333,7 +347,7 @@ final class DiskBase {
                 db.put(offsets, writing, name(each.getKey()),
                         ByteBuffer.allocate(8).putLong(each.getValue()).array());
             }
-            db.put(offsets, writing, POSITION, DiskPosition.write(position));
+            db.put(offsets, writing, POSITION, DiskPosition.write(position, !isOfFirstRelease));
         } catch (RocksDBException failed) {
             throw error("write", failed);
         }

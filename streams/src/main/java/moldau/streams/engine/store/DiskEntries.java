@@ -15,12 +15,14 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
     private final byte[] from;
     private final byte[] to;
     private final boolean backwards;
+    private final DiskValues values;
     private final Consumer<DiskEntries> onClose;
     private KeyValue<Bytes, byte[]> next;
     private boolean closed;
 
-    DiskEntries(RocksIterator inner, byte[] from, byte[] to, boolean backwards,
+    DiskEntries(RocksIterator inner, byte[] from, byte[] to, boolean backwards, DiskValues values,
             Consumer<DiskEntries> onClose) {
+        this.values = values;
         this.inner = inner;
         this.from = from;
         this.to = to;
@@ -43,7 +45,7 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
         byte[] key = inner.key();
         boolean inside = backwards ? from == null || Arrays.compareUnsigned(key, from) >= 0
                 : to == null || Arrays.compareUnsigned(key, to) <= 0;
-        if (inside) next = new KeyValue<>(Bytes.wrap(key), inner.value());
+        if (inside) next = new KeyValue<>(Bytes.wrap(key), values.read(inner.value()));
     }
 
     @Override

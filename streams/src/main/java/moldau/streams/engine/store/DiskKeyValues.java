@@ -39,10 +39,10 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
     public void init(StateStoreContext context, StateStore root) {
         this.context = context instanceof StoreContext own ? own : null;
         File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        base = new DiskBase(name, directory, layout, context.appConfigs());
+        base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs());
         if (DiskRules.mustBeWiped(context, base)) {
             base.destroy();
-            base = new DiskBase(name, directory, layout, context.appConfigs());
+            base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs());
         }
         progress.merge(base.position());
         base.begin();

@@ -12,11 +12,11 @@ import moldau.streams.query.Position;
 /// i8 0, i32 topics {i32 length, name, i32 partitions {i32 partition, i64 offset}}
 /// ```
 ///
-/// Zeros may follow.
+/// Zeros follow, unless Moldau's first release wrote it.
 final class DiskPosition {
     private DiskPosition() {}
 
-    static byte[] write(Position position) {
+    static byte[] write(Position position, boolean withZero) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(0);
         writeInt(bytes, position.getTopics().size());
@@ -31,7 +31,13 @@ final class DiskPosition {
                 bytes.writeBytes(ByteBuffer.allocate(8).putLong(offset).array());
             });
         }
+        if (withZero) bytes.write(0);
         return bytes.toByteArray();
+    }
+
+    /// Whether there is a position, and no zero behind it.
+    static boolean endsAtOnce(byte[] bytes) {
+        return bytes != null && bytes.length == write(read(bytes), false).length;
     }
 
     private static void writeInt(ByteArrayOutputStream bytes, int value) {

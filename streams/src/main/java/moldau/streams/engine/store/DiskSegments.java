@@ -18,7 +18,6 @@ import moldau.streams.state.KeyValueIterator;
 /// leave with their files.
 final class DiskSegments {
     private final String name;
-    private final ValueLayout layout;
     private final long retentionMs;
     private final long segmentMs;
     /// How old entries may be that are shown.
@@ -27,21 +26,22 @@ final class DiskSegments {
     private final StorePosition progress = new StorePosition();
     private StateStoreContext context;
     private File directory;
+    private DiskValues values;
     private volatile long observedMs = -1;
     private boolean isGathering;
 
     /// @param showsLast whether entries are shown that are exactly as old as the retention, as
     ///     those of windows ordered by time are
     DiskSegments(
-            String name, ValueLayout layout, long retentionMs, long segmentMs, boolean showsLast) {
+            String name, long retentionMs, long segmentMs, boolean showsLast) {
         this.shownMs = showsLast ? retentionMs : retentionMs - 1;
         this.name = name;
-        this.layout = layout;
         this.retentionMs = retentionMs;
         this.segmentMs = segmentMs;
     }
 
-    void open(StateStoreContext context) {
+    void open(StateStoreContext context, DiskValues values) {
+        this.values = values;
         this.context = context;
         directory = new File(context.stateDir(), name);
         String[] found = directory.list();
@@ -64,7 +64,7 @@ final class DiskSegments {
     }
 
     private DiskBase base(long id) {
-        return new DiskBase(name, new File(directory, name + "." + id * segmentMs), layout,
+        return new DiskBase(name, new File(directory, name + "." + id * segmentMs), values,
                 context.appConfigs());
     }
 

@@ -26,8 +26,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     DiskSessions(Supplied.Sessions traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(traits.name(), byTime ? ValueLayout.PLAIN : traits.layout(),
-                traits.retentionPeriod(), traits.segmentIntervalMs(), false);
+        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), false);
     }
 
     @Override
@@ -38,7 +37,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = context instanceof StoreContext own ? own : null;
-        segments.open(context);
+        segments.open(context, byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
         open = true;
         context.register(root, (key, value) -> {
             DiskBase segment = segments.at(SessionKey.read(key).window().end());

@@ -53,10 +53,10 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
     public void init(StateStoreContext context, StateStore root) {
         this.context = context instanceof StoreContext own ? own : null;
         File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        base = new DiskBase(name, directory, ValueLayout.PLAIN, context.appConfigs());
+        base = new DiskBase(name, directory, DiskValues.unchanged(ValueLayout.PLAIN), context.appConfigs());
         if (DiskRules.mustBeWiped(context, base)) {
             base.destroy();
-            base = new DiskBase(name, directory, ValueLayout.PLAIN, context.appConfigs());
+            base = new DiskBase(name, directory, DiskValues.unchanged(ValueLayout.PLAIN), context.appConfigs());
         }
         progress.merge(base.position());
         base.begin();

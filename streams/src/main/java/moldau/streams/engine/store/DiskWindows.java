@@ -26,8 +26,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     DiskWindows(Supplied.Windows traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(traits.name(), byTime ? ValueLayout.PLAIN : traits.layout(),
-                traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
+        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
     }
 
     @Override
@@ -38,7 +37,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = context instanceof StoreContext own ? own : null;
-        segments.open(context);
+        segments.open(context, byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
         open = true;
         context.register(root, (key, value) -> {
             DiskBase segment = segments.at(WindowKey.start(key));
