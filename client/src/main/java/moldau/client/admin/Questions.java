@@ -2,6 +2,8 @@ package moldau.client.admin;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +21,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
+import moldau.client.common.errors.UnknownServerException;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 
@@ -79,6 +82,22 @@ final class Questions {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         wishes.forEach((key, wish) -> futures.put(key, later(options, () -> question.apply(key, wish))));
         return futures;
+    }
+
+    /// One request for all entries. An entry whose part of the answer is a passing error is asked for again by itself.
+    ///
+    /// @param request gives the part of each entry that it is handed
+    /// @param answer reads a part; may throw why it is none
+    <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
+            Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
+        if (wishes.isEmpty()) return new LinkedHashMap<>();
+        CompletableFuture<Map<K, P>> first = asked(options, () -> request.apply(wishes));
+        Set<K> read = Collections.synchronizedSet(new HashSet<>());
+        return one(options, wishes, (key, wish) -> {
+            P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
+            if (part == null) throw new UnknownServerException("The answer says nothing of " + key + ".");
+            return answer.apply(key, part);
+        });
     }
 
     private <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question) {

@@ -5,17 +5,24 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicCollection;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.DeleteTopicsRequest;
+import moldau.wire.message.DeleteTopicsResponse;
 
 /// The calls of [Admin] about topics and their offsets.
 final class TopicCalls {
@@ -30,15 +37,30 @@ final class TopicCalls {
     CreateTopicsResult createTopics(Collection<NewTopic> newTopics, CreateTopicsOptions options) {
         var wanted = new LinkedHashMap<String, CreateTopicsRequest.Topic>();
         for (NewTopic each : newTopics) wanted.putIfAbsent(each.name(), row(each));
-        return new CreateTopicsResult(questions.one(options, wanted, (_, topic) -> {
-            var made = engine.createTopic(topic, options.shouldValidateOnly());
-            if (made.topicConfigErrorCode() != Errors.NONE) {
-                return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
-                        made.topicConfigErrorCode(), "The topic is made, but the caller may not see its configs."));
-            }
-            return new CreateTopicsResult.TopicMetadataAndConfig(TopicViews.uuid(made.topicId()),
-                    made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
-        }));
+        return new CreateTopicsResult(
+                questions.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
+    }
+
+    private static CreateTopicsResult.TopicMetadataAndConfig made(String name, CreateTopicsResponse.Topic made) {
+        Refused.check(made.errorCode(), "topic " + name, made.errorMessage());
+        if (made.topicConfigErrorCode() != Errors.NONE) {
+            return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
+                    made.topicConfigErrorCode(), "The topic is made, but the caller may not see its configs."));
+        }
+        return new CreateTopicsResult.TopicMetadataAndConfig(TopicViews.uuid(made.topicId()),
+                made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
+    }
+
+    private Map<String, CreateTopicsResponse.Topic> create(
+            Map<String, CreateTopicsRequest.Topic> topics, CreateTopicsOptions options) {
+        var request = CreateTopicsRequest.DEFAULT.withTopics(List.copyOf(topics.values()))
+                .withTimeoutMs(timeoutMs(options)).withValidateOnly(options.shouldValidateOnly());
+        return engine.links().askAny(request, CreateTopicsResponse.class).topics().stream()
+                .collect(Collectors.toMap(CreateTopicsResponse.Topic::name, each -> each));
+    }
+
+    private int timeoutMs(AbstractOptions<?> options) {
+        return Objects.requireNonNullElse(options.timeoutMs(), (int) engine.links().timeoutMs());
     }
 
     private static CreateTopicsRequest.Topic row(NewTopic topic) {
@@ -57,16 +79,28 @@ final class TopicCalls {
 
     DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
         if (topics instanceof TopicCollection.TopicNameCollection byName) {
-            return DeleteTopicsResult.ofTopicNames(questions.one(options, byName.topicNames(), name -> {
-                engine.deleteTopic(name);
-                return null;
-            }));
+            return DeleteTopicsResult.ofTopicNames(delete(
+                    byName.topicNames(), DeleteTopicsRequest.Topic.DEFAULT::withName, gone -> gone.name(), options));
         }
-        Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
-        return DeleteTopicsResult.ofTopicIds(questions.one(options, ids, id -> {
-            engine.deleteTopic(TopicViews.named(TopicViews.names(engine, List.of(id)), id));
+        return DeleteTopicsResult.ofTopicIds(delete(((TopicCollection.TopicIdCollection) topics).topicIds(),
+                id -> new DeleteTopicsRequest.Topic(null, TopicViews.uuid(id)),
+                gone -> TopicViews.uuid(gone.topicId()), options));
+    }
+
+    private <K> Map<K, KafkaFuture<Void>> delete(Collection<K> topics, Function<K, DeleteTopicsRequest.Topic> row,
+            Function<DeleteTopicsResponse.Topic, K> key, DeleteTopicsOptions options) {
+        var wanted = new LinkedHashMap<K, DeleteTopicsRequest.Topic>();
+        for (K each : topics) wanted.put(each, row.apply(each));
+        return questions.together(options, wanted, some -> {
+            var request = DeleteTopicsRequest.DEFAULT.withTopics(List.copyOf(some.values()))
+                    .withTopicNames(some.values().stream().map(each -> each.name()).filter(Objects::nonNull).toList())
+                    .withTimeoutMs(timeoutMs(options));
+            return engine.links().askAny(request, DeleteTopicsResponse.class).responses().stream()
+                    .collect(Collectors.toMap(key, each -> each));
+        }, (topic, gone) -> {
+            Refused.check(gone.errorCode(), "topic " + topic, gone.errorMessage());
             return null;
-        }));
+        });
     }
 
     ListTopicsResult listTopics(ListTopicsOptions options) {

@@ -26,6 +26,7 @@ import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
 /// Reads records whose keys and values are objects: of partitions it was told ([#assign]), or as a member of a
@@ -94,6 +95,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         this.committing = new Committing(engine, patience, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
         this.questions = new Questions(engine.admin(), patience, given);
+        LinkMetrics.register(plugins.registry.group("consumer-metrics"), engine.admin().links());
         this.telemetry = new TelemetryPush(engine.admin().links(), engine.leaders()::endpoints, plugins.registry,
                 given.get(ConnectionSettings.ENABLE_METRICS_PUSH));
         engine.leaders().onCluster(plugins::tellCluster);

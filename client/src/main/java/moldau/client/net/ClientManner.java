@@ -8,7 +8,8 @@ import moldau.wire.message.ApiVersionsResponse;
 /// How a client treats brokers: as patiently as its settings say.
 ///
 /// @param greeting hears what a broker says of itself and of the cluster
-record ClientManner(Patience patience, Random random, Consumer<ApiVersionsResponse> greeting) implements Manner {
+record ClientManner(Patience patience, Random random, LinkTally tally, Consumer<ApiVersionsResponse> greeting)
+        implements Manner {
     private static final int ANSWER_BYTES_MAX = 1 << 30;
 
     @Override
@@ -39,6 +40,22 @@ record ClientManner(Patience patience, Random random, Consumer<ApiVersionsRespon
 
     @Override
     public void greeted(ApiVersionsResponse offer) {
+        tally.opened.increment();
         greeting.accept(offer);
+    }
+
+    @Override
+    public void sent(int bytes) {
+        tally.sent(bytes);
+    }
+
+    @Override
+    public void received(int bytes) {
+        tally.bytesIn.add(bytes);
+    }
+
+    @Override
+    public void parted() {
+        tally.closed.increment();
     }
 }

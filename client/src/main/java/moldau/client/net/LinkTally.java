@@ -1,17 +1,41 @@
 package moldau.client.net;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleConsumer;
 
-/// What the connections of one client have done so far. Read by any thread.
+/// What the connections of one client have done so far, after their greetings. Read by any thread.
 public final class LinkTally {
-    final LongAdder requests = new LongAdder();
-    final LongAdder connections = new LongAdder();
+    final LongAdder opened = new LongAdder();
+    final LongAdder closed = new LongAdder();
+    final LongAdder bytesIn = new LongAdder();
+    private final LongAdder bytesOut = new LongAdder();
+    private final LongAdder requests = new LongAdder();
     private final LongAdder responses = new LongAdder();
     private final LongAdder waitedNanos = new LongAdder();
+    private volatile DoubleConsumer sizes;
+
+    /// Has the size of each request told, on the client's loop.
+    public void onSent(DoubleConsumer listener) {
+        sizes = listener;
+    }
+
+    void sent(int bytes) {
+        requests.increment();
+        bytesOut.add(bytes);
+        if (sizes != null) sizes.accept(bytes);
+    }
 
     void answered(long afterNanos) {
         waitedNanos.add(afterNanos);
         responses.increment();
+    }
+
+    public long opened() {
+        return opened.sum();
+    }
+
+    public long closed() {
+        return closed.sum();
     }
 
     public long requests() {
@@ -22,9 +46,12 @@ public final class LinkTally {
         return responses.sum();
     }
 
-    /// Those that came as far as a broker's greeting.
-    public long connections() {
-        return connections.sum();
+    public long bytesOut() {
+        return bytesOut.sum();
+    }
+
+    public long bytesIn() {
+        return bytesIn.sum();
     }
 
     /// From asking to the answer, of all responses together.

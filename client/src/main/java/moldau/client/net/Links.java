@@ -214,11 +214,10 @@ public final class Links implements AutoCloseable {
             return answer;
         }
         long askedNanos = nowNanos();
-        tally.requests.increment();
         loop.insist(() -> link(at, way(request)).ask(request, versionMax, timeoutMs, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                tally.answered(nowNanos() - askedNanos);
+                if (response != null) tally.answered(nowNanos() - askedNanos);
                 answer.complete(response);
             }
 
@@ -282,11 +281,10 @@ public final class Links implements AutoCloseable {
     private Link link(Endpoint at, String way) {
         return links.computeIfAbsent(at + way, _ -> new Link(
                 new Link.Way(network, loop, world.clock(), clientId, requestTimeoutMs),
-                new ClientManner(patience, world.random(), this::greeted), at));
+                new ClientManner(patience, world.random(), tally, this::greeted), at));
     }
 
     private void greeted(ApiVersionsResponse answer) {
-        tally.connections.increment();
         if (answer.finalizedFeaturesEpoch() >= greeting.finalizedFeaturesEpoch()) greeting = answer;
     }
 

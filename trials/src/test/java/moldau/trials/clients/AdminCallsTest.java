@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import moldau.client.admin.AddRaftVoterOptions;
 import moldau.client.admin.Admin;
 import moldau.client.admin.ClassicGroupDescription;
 import moldau.client.admin.CreateDelegationTokenOptions;
+import moldau.client.admin.CreateTopicsResult;
 import moldau.client.admin.DescribeClassicGroupsOptions;
 import moldau.client.admin.DescribeClusterOptions;
 import moldau.client.admin.DescribeFeaturesOptions;
@@ -39,6 +41,7 @@ import moldau.client.admin.RemoveMembersFromConsumerGroupOptions;
 import moldau.client.admin.RemoveRaftVoterOptions;
 import moldau.client.admin.RenewDelegationTokenOptions;
 import moldau.client.common.KafkaFuture;
+import moldau.client.common.TopicCollection;
 import moldau.client.common.TopicPartitionReplica;
 import moldau.client.common.Uuid;
 import moldau.client.common.acl.AclOperation;
@@ -47,10 +50,12 @@ import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.BrokerIdNotRegisteredException;
 import moldau.client.common.errors.DelegationTokenNotFoundException;
 import moldau.client.common.errors.InconsistentClusterIdException;
+import moldau.client.common.errors.InvalidTopicException;
 import moldau.client.common.errors.InvalidUpdateVersionException;
 import moldau.client.common.errors.LogDirNotFoundException;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.UnknownMemberIdException;
+import moldau.client.common.errors.UnknownTopicIdException;
 import moldau.client.common.errors.UnknownTopicOrPartitionException;
 import moldau.client.common.errors.UnsupportedByAuthenticationException;
 import moldau.client.common.quota.ClientQuotaAlteration;
@@ -215,6 +220,21 @@ class AdminCallsTest {
     }
 
     @Test
+    void eachOfSeveralTopicsHasItsOwnOutcomeAndAnIdMeansOneTopicOnly() throws Exception {
+        CreateTopicsResult made = admin.createTopics(
+                List.of(new NewTopic("twice", 2, (short) 1), new NewTopic("no name", 1, (short) 1)));
+        assertFails(InvalidTopicException.class, made.values().get("no name"));
+        var first = TopicCollection.ofTopicIds(List.of(made.topicId("twice").get()));
+        admin.deleteTopics(first).all().get();
+
+        topic("twice", 1);
+        assertFails(UnknownTopicIdException.class, admin.deleteTopics(first).all());
+        var gone = admin.deleteTopics(List.of("twice", "never")).topicNameValues();
+        gone.get("twice").get();
+        assertFails(UnknownTopicOrPartitionException.class, gone.get("never"));
+    }
+
+    @Test
     void anUnknownPartitionSpoilsNoOtherOffset() throws Exception {
         topic("ends", 2);
         var there = new TopicPartition("ends", 1);
@@ -275,6 +295,11 @@ class AdminCallsTest {
         try (Admin counted = Admin.create(Map.of("bootstrap.servers", node.address(), "client.id", "counted"))) {
             var all = new DescribeClusterOptions().includeAuthorizedOperations(true);
             assertTrue(counted.describeCluster(all).authorizedOperations().get().contains(AclOperation.ALTER));
+            var values = new HashMap<String, Object>();
+            counted.metrics().forEach((name, metric) -> values.put(name.name(), metric.metricValue()));
+            assertTrue((Double) values.get("connection-count") >= 1, values::toString);
+            assertTrue((Double) values.get("outgoing-byte-total") >= (Double) values.get("request-size-max"));
+            assertTrue((Double) values.get("incoming-byte-total") > 0 && (Double) values.get("io-time-ns-total") > 0);
             assertTrue((Double) ManagementFactory.getPlatformMBeanServer().getAttribute(
                     new ObjectName("kafka.admin.client:type=admin-client-metrics,client-id=counted"),
                             "response-total") >= 1);

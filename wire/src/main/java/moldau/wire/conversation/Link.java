@@ -256,7 +256,9 @@ public final class Link {
                 return;
             }
             if (isAnswered) sent.add(asked);
-            connection.send(ByteBuffer.wrap(out.toBytes()));
+            byte[] bytes = out.toBytes();
+            manner.sent(bytes.length);
+            connection.send(ByteBuffer.wrap(bytes));
             if (!isAnswered) asked.reply.answered(null, version);
         }
 
@@ -294,6 +296,7 @@ public final class Link {
         @Override
         public boolean frame(ByteBuffer frame) {
             if (over) return true;
+            if (versions != null) manner.received(Integer.BYTES + frame.remaining());
             ByteBuffer bytes = manner.keepsAnswers()
                     ? ByteBuffer.allocate(frame.remaining()).put(frame).flip() : frame;
             Correspondence.Answer answer = correspondence.answer(bytes);
@@ -358,6 +361,7 @@ public final class Link {
         void end(Silence why, long pauseNanos) {
             if (over) return;
             over = true;
+            if (versions != null) manner.parted();
             againNanos = way.clock().nowNanos() + pauseNanos;
             if (setup != null) setup.cancel();
             if (connection != null) connection.close();

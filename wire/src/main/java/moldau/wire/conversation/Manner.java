@@ -30,6 +30,15 @@ public interface Manner {
     /// What a node says of itself and of the cluster when a connection begins.
     default void greeted(ApiVersionsResponse offer) {}
 
+    /// A request of so many bytes is on its way.
+    default void sent(int bytes) {}
+
+    /// An answer of so many bytes has come.
+    default void received(int bytes) {}
+
+    /// A connection has ended on which the node had [#greeted] us.
+    default void parted() {}
+
     /// A node and we do not trust each other.
     default void refused(Endpoint node, String why) {}
 }

@@ -1,18 +1,62 @@
 package moldau.client.engine.metrics;
 
+import java.lang.management.ManagementFactory;
+import java.util.function.DoubleSupplier;
 import moldau.client.net.LinkTally;
 import moldau.client.net.Links;
 
-/// What every client shows of its connections, under Kafka's names.
+/// What every client shows of its connections and of the loop that serves them, under Kafka's names.
+///
+/// The loop is not timed as it runs: the time that it has worked is its thread's time on a processor, which the
+/// system keeps anyway, and all the rest counts as waiting.
 public final class LinkMetrics {
-    private LinkMetrics() {
+    private final Links links;
+    private volatile long beganNanos;
+    private volatile Thread loop;
+
+    private LinkMetrics(Links links) {
+        this.links = links;
+        links.loop().insist(() -> {
+            beganNanos = links.nowNanos();
+            loop = Thread.currentThread();
+        });
     }
 
     public static void register(MetricGroup group, Links links) {
         LinkTally tally = links.tally();
+        DoubleSupplier transfers = () -> tally.requests() + tally.responses();
+        tally.onSent(group.max("request-size-max", "Bytes of the largest request."));
         group.meter("request", "Requests sent.", tally::requests)
                 .meter("response", "Responses received.", tally::responses)
-                .meter("connection-creation", "Connections made.", tally::connections)
+                .meter("network-io", "Requests and responses.", transfers)
+                .meter("outgoing-byte", "Bytes of requests.", tally::bytesOut)
+                .meter("incoming-byte", "Bytes of responses.", tally::bytesIn)
+                .meter("connection-creation", "Connections made.", tally::opened)
+                .meter("connection-close", "Connections that have ended.", tally::closed)
+                .gauge("connection-count", "Connections that are open.", () -> tally.opened() - tally.closed())
+                .average("request-size-avg", "Bytes of a request.", tally::bytesOut, tally::requests)
                 .average("request-latency-avg", "Milliseconds until a response.", tally::waitedMs, tally::responses);
+        var time = new LinkMetrics(links);
+        group.gauge("io-time-ns-total", "Nanoseconds that the loop has worked.", time::workedNanos)
+                .gauge("io-wait-time-ns-total", "Nanoseconds that the loop has waited.", time::waitedNanos)
+                .average("io-ratio", "The part of its time that the loop works.", time::workedNanos, time::ageNanos)
+                .average("io-wait-ratio", "The part of its time that it waits.", time::waitedNanos, time::ageNanos)
+                .average("io-time-ns-avg", "Its work for a request or response.", time::workedNanos, transfers)
+                .average("io-wait-time-ns-avg", "Its wait for a request or response.", time::waitedNanos, transfers);
+    }
+
+    private double ageNanos() {
+        return loop == null ? 0 : links.nowNanos() - beganNanos;
+    }
+
+    /// NaN where the system does not tell. A loop that is lent may have worked before it was ours.
+    private double workedNanos() {
+        if (loop == null) return 0;
+        long nanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(loop.threadId());
+        return nanos < 0 ? Double.NaN : Math.min(nanos, ageNanos());
+    }
+
+    private double waitedNanos() {
+        return Math.max(0, ageNanos() - workedNanos());
     }
 }

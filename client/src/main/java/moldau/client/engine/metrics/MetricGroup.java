@@ -2,6 +2,7 @@ package moldau.client.engine.metrics;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import moldau.client.common.MetricName;
@@ -9,6 +10,8 @@ import moldau.client.common.metrics.Gauge;
 import moldau.client.common.metrics.Measurable;
 import moldau.client.common.metrics.MetricValueProvider;
 import moldau.client.common.metrics.Metrics;
+import moldau.client.common.metrics.Sensor;
+import moldau.client.common.metrics.stats.Max;
 import moldau.client.common.utils.Time;
 
 /// Metrics that share a group and tags, as those of one MBean do. What they read must be safe to read from any thread.
@@ -17,6 +20,7 @@ public final class MetricGroup {
     private final Time time;
     private final String group;
     private final String[] tags;
+    private final List<String> sensors = new CopyOnWriteArrayList<>();
     private final List<MetricName> names = new CopyOnWriteArrayList<>();
 
     MetricGroup(Metrics metrics, Time time, String group, String... tags) {
@@ -55,6 +59,15 @@ public final class MetricGroup {
         return add(name, description, new RecentGrowth(sum, count, time.milliseconds()));
     }
 
+    /// The greatest of the values that the result is told, recently. Unlike the others it costs a sensor.
+    public DoubleConsumer max(String name, String description) {
+        MetricName full = name(name, description);
+        Sensor sensor = metrics.sensor(full.toString());
+        sensor.add(full, new Max());
+        sensors.add(sensor.name());
+        return sensor::record;
+    }
+
     /// A name that is taken keeps its metric.
     public MetricGroup add(String name, String description, MetricValueProvider<?> provider) {
         MetricName full = name(name, description);
@@ -67,5 +80,7 @@ public final class MetricGroup {
     public void remove() {
         names.forEach(metrics::removeMetric);
         names.clear();
+        sensors.forEach(metrics::removeSensor);
+        sensors.clear();
     }
 }
