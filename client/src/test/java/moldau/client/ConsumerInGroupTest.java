@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,19 @@ class ConsumerInGroupTest {
         assertEquals(List.of(), ScriptedGroup.heard(group.first, OffsetCommitRequest.class));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aMemberThatPollsLateWhileItsGroupHasNoCoordinatorKeepsItsPartitions(String protocol) {
+        readAll(protocol);
+        group.coordinator = 0;
+        universe.run(70 * SECOND);
+        group.coordinator = 2;
+
+        pollFor(10);
+
+        assertEquals(List.of("assigned [t-0]"), heard);
+    }
+
     @Test
     void aStaticMemberWhosePlaceAnotherHasTakenIsToldAndLosesItsPartitions() {
         readAll("consumer", "group.instance.id", "one");
@@ -184,12 +198,14 @@ class ConsumerInGroupTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aCommitThatWaitedDoesNotPassForOneOfALaterMembership(String protocol) {
-        readAll(protocol, "default.api.timeout.ms", "600000");
-        group.coordinator = 0;
+        readAll(protocol);
+        group.commitErrors.addAll(Collections.nCopies(100, Errors.COORDINATOR_LOAD_IN_PROGRESS));
+        group.heartbeatErrors.add(Errors.UNKNOWN_MEMBER_ID);
         commit(3);
-        universe.run(70 * SECOND);
-        group.coordinator = 1;
-        pollUntil(() -> !told.isEmpty() && consumer.generation() == 2);
+        pollUntil(() -> consumer.generation() == 2);
+        assertEquals(List.of(), told);
+
+        pollUntil(() -> !told.isEmpty());
 
         assertEquals(Set.of(1), Set.copyOf(generationsOfCommits()));
     }

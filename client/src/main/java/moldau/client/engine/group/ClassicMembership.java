@@ -143,12 +143,13 @@ final class ClassicMembership {
     /// Asked for by a timer, also while records are worked on.
     Step ticked(long nowMs, long lastPollMs) {
         if (generation == NO_GENERATION || state == State.JOINING) return Step.Plain.NOTHING;
+        // A coordinator that moves while records are worked on has to hear of us before the session ends. Nobody
+        // gains by our leaving while there is none to tell.
+        if (!coordinatorKnown) return polled(nowMs, false);
         if (nowMs - lastPollMs > pollMsMax) {
             state = State.OUT;
             return Step.Plain.LEAVE;
         }
-        // A coordinator that moves while records are worked on has to hear of us before the session ends.
-        if (!coordinatorKnown) return polled(nowMs, false);
         if (beating || nowMs < beatAtMs) return Step.Plain.NOTHING;
         beating = true;
         beatAtMs = nowMs + heartbeatMs;

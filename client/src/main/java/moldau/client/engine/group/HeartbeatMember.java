@@ -191,7 +191,9 @@ public final class HeartbeatMember implements GroupMember {
     private void tick() {
         if (closed) return;
         links.loop().at(links.nowNanos() + TICK_MS * 1_000_000L, this::tick);
-        if (links.nowMs() - lastPollMs <= pollMsMax) {
+        Endpoint at = coordinator.known();
+        // Nobody gains by the member's leaving while there is no coordinator to tell.
+        if (at == null || links.nowMs() - lastPollMs <= pollMsMax) {
             if (isSettled()) beat();
             return;
         }
@@ -199,9 +201,7 @@ public final class HeartbeatMember implements GroupMember {
         if (farewell == null) return;
         LOG.warn("The consumer leaves group {}: it was not polled for {} ms. Raise max.poll.interval.ms, or lower"
                 + " max.poll.records", context.groupId(), pollMsMax);
-        // Sent later, it could overtake the heartbeat that joins again. Unsent, the session ends by itself.
-        Endpoint at = coordinator.known();
-        if (at != null) links.ask(at, farewell);
+        links.ask(at, farewell);
     }
 
     /// Sends a heartbeat if one is due. On any thread.
