@@ -1,11 +1,7 @@
 package moldau.console.api;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,80 +10,127 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.console.http.Refusal;
 
-/// Reads a topic from its newest records backwards, a stretch of each partition at a time, until
-/// enough were found or it has taken long enough.
+/// One search: reads a topic from its newest records backwards, a stretch of each partition at a time, until a page
+/// is full or it has taken long enough. Every record is either looked at or left for the search that goes on.
 final class Backwards {
-    /// What was found, newest first, and from where a later search goes on.
+    /// What was found, and from where a later search goes on.
     ///
+    /// @param records as JSON, the newest first
     /// @param next first offset that was read, of each partition; at the start there is nothing more
-    record Found(List<Received> records, long read, Map<TopicPartition, Long> next, boolean isAll) {}
+    record Found(List<String> records, long read, Map<TopicPartition, Long> next, boolean isAll) {}
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /// A search that has read nothing yet waits longer: going on from where it began would lead nowhere.
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(15);
+    /// Nothing is known of the size of records before the first stretch.
+    private static final int STRETCH_FIRST = 4;
     private static final int STRETCH_MAX = 20_000;
-    private static final Comparator<Received> NEWEST = Comparator
-            .comparingLong(Received::timestampMs).thenComparingLong(Received::offset).reversed();
+    /// Of all partitions together, so that a round is over well within the patience.
+    private static final long ROUND_BYTES = 32 << 20;
+
+    /// What has come of one partition in one round.
+    private static final class Stretch {
+        private final long from;
+        private long records;
+        private RecordPage.Rank first;
+
+        Stretch(long from) {
+            this.from = from;
+        }
+    }
 
     private final Cluster cluster;
-
-    Backwards(Cluster cluster) {
-        this.cluster = cluster;
-    }
+    private final Predicate<Received> wanted;
+    private final RecordPage page;
+    private final Map<TopicPartition, Long> reached;
+    private final Map<TopicPartition, RecordPage.Rank> oldest = new HashMap<>();
+    private long read;
+    private long recordBytes = 1;
 
     /// @param before offsets behind the newest records that are wanted
-    Found read(Map<TopicPartition, Long> before, int count, Predicate<Received> wanted) {
-        Admin admin = cluster.admin();
-        var starts = admin.offsets(before.keySet(), Admin.EARLIEST);
-        var next = new TreeMap<>(before);
-        var found = new ArrayList<Received>();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        long stretch = count;
-        long read = 0;
-        try (Consumer consumer = cluster.consumer()) {
-            while (found.size() < count && System.nanoTime() < deadline) {
-                var from = new HashMap<TopicPartition, Long>();
-                for (var each : next.entrySet()) {
-                    long start = starts.getOrDefault(each.getKey(), 0L);
-                    if (each.getValue() > start) {
-                        from.put(each.getKey(), Math.max(start, each.getValue() - stretch));
-                    }
-                }
-                if (from.isEmpty()) break;
-                List<Received> records = between(consumer, from, next, deadline);
-                read += records.size();
-                for (Received each : records) if (wanted.test(each)) found.add(each);
-                next.putAll(from);
-                stretch = Math.min(STRETCH_MAX, stretch * 4);
-            }
-        }
-        found.sort(NEWEST);
-        boolean isAll = next.entrySet().stream()
-                .allMatch(each -> each.getValue() <= starts.getOrDefault(each.getKey(), 0L));
-        if (found.size() > count) {
-            // Others are found again by who goes on from the last one shown.
-            isAll = false;
-            for (Received each : found.subList(count, found.size())) {
-                next.merge(new TopicPartition(each.topic(), each.partition()), each.offset() + 1, Math::max);
-            }
-            found.subList(count, found.size()).clear();
-        }
-        return new Found(found, read, next, isAll);
+    Backwards(Cluster cluster, Map<TopicPartition, Long> before, int count, Predicate<Received> wanted) {
+        this.cluster = cluster;
+        this.wanted = wanted;
+        this.page = new RecordPage(count);
+        this.reached = new TreeMap<>(before);
     }
 
-    /// All records from `from` to before `to`, as far as time allows.
-    private static List<Received> between(
-            Consumer consumer, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to, long deadline) {
-        var records = new ArrayList<Received>();
-        Collection<TopicPartition> open = new HashSet<>(from.keySet());
-        consumer.assign(open);
-        from.forEach(consumer::seek);
-        while (!open.isEmpty() && System.nanoTime() < deadline) {
-            for (Received each : consumer.poll(Duration.ofMillis(100))) {
-                var partition = new TopicPartition(each.topic(), each.partition());
-                if (each.offset() < to.get(partition)) records.add(each);
+    Found read() {
+        Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
+        try (Consumer consumer = cluster.consumer()) {
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
+            if (!round.isEmpty() && read(consumer, round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
+                throw new Refusal(503, "no broker sent records within " + FIRST_PATIENCE.toSeconds() + " seconds");
             }
-            open.removeIf(each -> consumer.position(each) >= to.get(each));
+            for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
+                length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));
+                round = nextRound(starts, length);
+                read(consumer, round, deadline);
+            }
         }
-        return records;
+        var next = new TreeMap<>(reached);
+        page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
+        boolean isAll = next.entrySet().stream()
+                .allMatch(each -> each.getValue() <= starts.getOrDefault(each.getKey(), 0L));
+        return new Found(page.records(), read, next, isAll);
+    }
+
+    /// Of the partitions that may still have records for the page.
+    private Map<TopicPartition, Stretch> nextRound(Map<TopicPartition, Long> starts, long length) {
+        var round = new HashMap<TopicPartition, Stretch>();
+        reached.forEach((partition, end) -> {
+            long start = starts.getOrDefault(partition, 0L);
+            boolean isPast = oldest.containsKey(partition) && !page.hasRoomFor(oldest.get(partition));
+            if (end > start && !isPast) round.put(partition, new Stretch(Math.max(start, end - length)));
+        });
+        return round;
+    }
+
+    /// A stretch counts only if it was read to its end: what is behind a gap could not be told to the next search.
+    ///
+    /// @return how many were
+    private int read(Consumer consumer, Map<TopicPartition, Stretch> round, long deadline) {
+        if (round.isEmpty()) return 0;
+        var open = new HashMap<>(round);
+        consumer.assign(round.keySet());
+        consumer.resume(round.keySet());
+        round.forEach((partition, stretch) -> consumer.seek(partition, stretch.from));
+        while (!open.isEmpty() && System.nanoTime() < deadline) {
+            List<Received> records = consumer.poll(Duration.ofMillis(100));
+            for (Received each : records) take(each, open);
+            // Markers and compaction leave offsets without records, so that only the position tells the end.
+            List<TopicPartition> moved = records.isEmpty() ? List.copyOf(open.keySet())
+                    : records.stream().map(Backwards::partitionOf).distinct().toList();
+            for (TopicPartition each : moved) {
+                if (!open.containsKey(each) || consumer.position(each) < reached.get(each)) continue;
+                complete(each, open.remove(each));
+                ReadBudget.letGo(consumer, each);
+            }
+        }
+        open.keySet().forEach(partition -> page.dropBefore(partition, reached.get(partition)));
+        return round.size() - open.size();
+    }
+
+    private void take(Received record, Map<TopicPartition, Stretch> open) {
+        TopicPartition partition = partitionOf(record);
+        Stretch stretch = open.get(partition);
+        if (stretch == null || record.offset() >= reached.get(partition)) return;
+        var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition);
+        if (stretch.records++ == 0) stretch.first = rank;
+        recordBytes = Math.max(1, (7 * recordBytes + Shown.size(record)) / 8);
+        if (wanted.test(record)) page.offer(rank, () -> Shown.json(record));
+    }
+
+    private void complete(TopicPartition partition, Stretch stretch) {
+        reached.put(partition, stretch.from);
+        read += stretch.records;
+        if (stretch.first != null) oldest.put(partition, stretch.first);
+    }
+
+    private static TopicPartition partitionOf(Received record) {
+        return new TopicPartition(record.topic(), record.partition());
     }
 }

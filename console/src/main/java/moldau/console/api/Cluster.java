@@ -72,7 +72,9 @@ public final class Cluster implements AutoCloseable {
 
     /// For the one who asked; it is closed with the answer.
     Consumer consumer() {
-        return Consumer.open(settings(Map.of("auto.offset.reset", "earliest")));
+        var more = new HashMap<>(ReadBudget.CONSUMER);
+        more.put("auto.offset.reset", "earliest");
+        return Consumer.open(settings(more));
     }
 
     private Map<String, String> settings(Map<String, String> more) {

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.Quorum;
 import moldau.client.Refused;
@@ -24,6 +26,8 @@ final class ClusterApi {
     /// A page lists no more of the partitions that miss a copy.
     private static final int MISSING_MAX = 200;
     private static final long NODES_EVERY_MS = 3_000;
+    /// Voters fetch twice a second.
+    private static final long SILENT_MS = 5_000;
 
     /// What one broker has to do, and room for.
     private record Share(int leads, int replicas, int missing, long usedBytes, long totalBytes) {}
@@ -33,6 +37,7 @@ final class ClusterApi {
     private final String release;
     private final List<String> pages;
     private final Kept<Map<Integer, Share>> shares;
+    private final Kept<List<Integer>> silentVoters = new Kept<>(NODES_EVERY_MS, _ -> silentVoters());
 
     /// @param pages that this console has beside the usual ones
     ClusterApi(Cluster cluster, Views views, String release, List<String> pages) {
@@ -45,9 +50,24 @@ final class ClusterApi {
 
     void answerOn(Routes routes) {
         routes.get("/api/summary", Cluster.explained(this::summary))
+                .get("/api/here", this::here)
                 .get("/api/cluster", Cluster.explained(this::describe))
                 .get("/api/settings", Cluster.explained(this::settings))
                 .post("/api/settings", Cluster.explained(this::change));
+    }
+
+    /// What a command needs to reach this cluster from where the node was started.
+    private void here(Call call) throws IOException {
+        String typed = System.getenv().getOrDefault("MOLDAU_COMMAND", "");
+        String home = System.getenv("MOLDAU_HOME");
+        String command = typed.endsWith("moldau") ? typed : home == null ? "moldau" : home + "/moldau";
+        String bootstrap = cluster.bootstrap();
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeStringProperty("command", command);
+            json.writeStringProperty("bootstrap", bootstrap);
+            json.writeEndObject();
+        });
     }
 
     private void summary(Call call) throws IOException {
@@ -66,10 +86,11 @@ final class ClusterApi {
         int unled = leaderless;
         int uncopied = missing;
         int named = count;
-        float[] traffic = new float[TopicView.MOMENTS];
-        topics.traffic().forEach((_, rates) -> {
-            for (int i = 0; i < rates.length; i++) traffic[i] += rates[i];
-        });
+        float[] traffic = topics.traffic().trend(topics.traffic().rates().keySet());
+        var down = new TreeSet<>(Objects.requireNonNullElse(silentVoters.soon(), List.<Integer>of()));
+        // A broker that is up speaks for its node.
+        topics.brokers().forEach(down::remove);
+        topics.away().forEach(each -> down.add(each.brokerId()));
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", topics.atMs());
@@ -78,6 +99,12 @@ final class ClusterApi {
             json.writeStringProperty("release", release);
             if (cluster.user() != null) json.writeStringProperty("user", cluster.user());
             json.writeNumberProperty("brokers", topics.cluster().brokers().size());
+            json.writeNumberProperty("brokersInAll", topics.cluster().brokers().size() + topics.away().size());
+            json.writeArrayPropertyStart("down");
+            for (int each : down) json.writeNumber(each);
+            json.writeEndArray();
+            json.writeNumberProperty("unmeasured",
+                    groups.groups().stream().filter(each -> each.behindMs() < 0).count());
             json.writeNumberProperty("topics", named);
             json.writeNumberProperty("leaderless", unled);
             json.writeNumberProperty("missing", uncopied);
@@ -129,6 +156,10 @@ final class ClusterApi {
             shares.put(id, new Share(leads.getOrDefault(id, 0), replicas.getOrDefault(id, 0),
                     missing.getOrDefault(id, 0), used, total));
         }
+        for (DescribeClusterResponse.Broker broker : view.away()) {
+            int id = broker.brokerId();
+            shares.put(id, new Share(0, replicas.getOrDefault(id, 0), missing.getOrDefault(id, 0), 0, 0));
+        }
         return shares;
     }
 
@@ -144,6 +175,7 @@ final class ClusterApi {
             for (DescribeClusterResponse.Broker each : view.cluster().brokers()) {
                 node(json, each, known.get(each.brokerId()));
             }
+            for (DescribeClusterResponse.Broker each : view.away()) node(json, each, known.get(each.brokerId()));
             json.writeEndArray();
             if (quorum != null) quorum(json, quorum.partition());
             missing(json, view);
@@ -160,11 +192,26 @@ final class ClusterApi {
         }
     }
 
+    private List<Integer> silentVoters() {
+        Quorum.Status status = quorum();
+        if (status == null) return List.of();
+        return status.partition().currentVoters().stream().filter(each -> isSilent(each, status.partition()))
+                .map(DescribeQuorumResponse.ReplicaState::replicaId).toList();
+    }
+
+    /// By the leader's clock, whose own entry tells its time.
+    private static boolean isSilent(DescribeQuorumResponse.ReplicaState voter, DescribeQuorumResponse.Partition all) {
+        long newest = all.currentVoters().stream()
+                .mapToLong(DescribeQuorumResponse.ReplicaState::lastFetchTimestamp).max().orElse(0);
+        return voter.replicaId() != all.leaderId() && newest - voter.lastFetchTimestamp() > SILENT_MS;
+    }
+
     private static void node(JsonGenerator json, DescribeClusterResponse.Broker broker, Share share) {
         json.writeStartObject();
         json.writeNumberProperty("id", broker.brokerId());
         json.writeStringProperty("address", broker.host() + ":" + broker.port());
         json.writeStringProperty("rack", broker.rack());
+        json.writeBooleanProperty("up", !broker.isFenced());
         if (share != null) {
             json.writeNumberProperty("leads", share.leads);
             json.writeNumberProperty("replicas", share.replicas);
@@ -186,6 +233,7 @@ final class ClusterApi {
             json.writeStringProperty("end", Long.toString(each.logEndOffset()));
             json.writeNumberProperty("lacks", Math.max(0, quorum.highWatermark() - each.logEndOffset()));
             json.writeNumberProperty("fetchedAt", each.lastFetchTimestamp());
+            json.writeBooleanProperty("silent", isSilent(each, quorum));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -108,8 +108,8 @@ final class GroupApi {
                 json.writeNumberProperty("partition", each.partition());
                 if (at != null) json.writeStringProperty("at", Long.toString(at.offset()));
                 json.writeStringProperty("end", Long.toString(end));
-                json.writeNumberProperty("records", at == null ? -1 : Math.max(0, end - at.offset()));
-                json.writeNumberProperty("behindMs", at == null ? -1
+                json.writeNumberProperty("records", at == null || end < 0 ? -1 : Math.max(0, end - at.offset()));
+                json.writeNumberProperty("behindMs", at == null || end < 0 ? -1
                         : end <= at.offset() ? 0 : written < 0 ? -1 : Math.max(0, now - written));
                 json.writeStringProperty("member", owners.get(each));
                 json.writeEndObject();

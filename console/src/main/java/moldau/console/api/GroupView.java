@@ -1,6 +1,7 @@
 package moldau.console.api;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +20,12 @@ import moldau.wire.message.ListGroupsResponse;
 record GroupView(long atMs, List<Row> groups, boolean isWhole) {
     /// Of so many groups the names are told before anything else is known.
     private static final int MANY = 100;
-    /// How many moments of a group are remembered.
-    static final int MOMENTS = 60;
+    static final Moments AXIS = new Moments(4_000);
 
     /// @param records still to come
     /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
     /// @param leftMs how long until retention may delete the first of them; -1 if it does not
-    /// @param trend `behindMs` at the last moments, the newest last
+    /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
     record Row(
             String name, String kind, String state, List<String> topics, long records,
             long behindMs, long leftMs, long[] trend) {}
@@ -56,24 +56,35 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole) {
             retention.learn(admin, oldest.keySet(), topics.brokers());
         }
         var rows = new ArrayList<Row>();
-        groups.forEach((name, each) ->
-                rows.add(row(each, ends, new Knowledge(writtenAt, retention), now, known.get(name))));
+        int passed = before == null ? Moments.COUNT : AXIS.between(before.atMs, now);
+        groups.forEach((name, each) -> rows.add(
+                row(each, ends, new Knowledge(writtenAt, retention), now, movedOn(known.get(name), passed))));
         rows.sort(Comparator.comparingLong(Row::behindMs).reversed().thenComparing(Row::name));
         return new GroupView(now, rows, isWhole);
     }
 
     private record Knowledge(WrittenAt writtenAt, Retention retention) {}
 
+    /// @param before null for a group that is new
+    private static long[] movedOn(Row before, int moments) {
+        long[] trend = new long[Moments.COUNT];
+        Arrays.fill(trend, Moments.UNKNOWN);
+        if (before != null) System.arraycopy(before.trend, moments, trend, 0, Moments.COUNT - moments);
+        return trend;
+    }
+
     private static Row row(
-            Groups.Progress progress, Map<TopicPartition, Long> ends, Knowledge knowledge, long now, Row before) {
+            Groups.Progress progress, Map<TopicPartition, Long> ends, Knowledge knowledge, long now, long[] trend) {
         ListGroupsResponse.Group group = progress.group();
         long leftMs = Retention.NEVER;
         long records = 0;
         long behindMs = 0;
+        boolean hasUnknownEnd = false;
         var topics = new TreeSet<String>();
         for (var each : progress.committed().entrySet()) {
             topics.add(each.getKey().topic());
             long end = ends.getOrDefault(each.getKey(), -1L);
+            hasUnknownEnd |= end < 0;
             if (end <= each.getValue().offset()) continue;
             records += end - each.getValue().offset();
             long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
@@ -83,10 +94,8 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole) {
             long left = knowledge.retention.leftMs(each.getKey(), each.getValue().offset(), end, age);
             if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
         }
-        if (records > 0 && behindMs == 0) behindMs = -1;
-        long[] trend = new long[MOMENTS];
-        if (before != null) System.arraycopy(before.trend, 1, trend, 0, MOMENTS - 1);
-        trend[MOMENTS - 1] = Math.max(0, behindMs);
+        if ((records > 0 || hasUnknownEnd) && behindMs == 0) behindMs = Moments.UNKNOWN;
+        trend[Moments.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(),
                 List.copyOf(topics), records, behindMs, leftMs, trend);
     }

@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// A view of the cluster that is worked out every so often, and only while somebody looks. Who asks
-/// gets the newest there is at once; only the first one waits, or who comes after a long pause.
+/// A view of the cluster that is worked out every so often, and only while somebody looks, or has
+/// lately if it [#lingers]. Who asks gets the newest there is at once; only the first one waits, or who comes after
+/// a long pause.
 final class Kept<T> {
     /// A view this much older than it should be is not shown any more.
     private static final int TOO_OLD = 8;
@@ -20,6 +21,9 @@ final class Kept<T> {
     private T value;
     private long atNanos;
     private boolean isBusy;
+    private long lingerNanos;
+    private long askedNanos;
+    private boolean isSampling;
 
     /// @param next works out the view, given the one before (null at first)
     Kept(long everyMs, UnaryOperator<T> next) {
@@ -33,7 +37,54 @@ final class Kept<T> {
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(everyMs);
     }
 
+    /// Goes on for so long after the last look, so that charts have no gap where somebody looked away.
+    synchronized Kept<T> lingers(long ms) {
+        lingerNanos = TimeUnit.MILLISECONDS.toNanos(ms);
+        return this;
+    }
+
+    private synchronized void asked() {
+        askedNanos = System.nanoTime();
+        if (lingerNanos == 0 || isSampling) return;
+        isSampling = true;
+        Thread.ofVirtual().start(this::sample);
+    }
+
+    /// Once in each of the clock's [Moments]. A cluster that does not answer, or was closed, ends it until the next look.
+    private void sample() {
+        long everyMs = TimeUnit.NANOSECONDS.toMillis(everyNanos);
+        try {
+            while (isLookedAt()) {
+                Thread.sleep(everyMs - System.currentTimeMillis() % everyMs);
+                if (begins()) refresh();
+            }
+        } catch (InterruptedException | RuntimeException _) {
+            giveUp();
+        } finally {
+            synchronized (this) {
+                isSampling = false;
+            }
+        }
+    }
+
+    private synchronized boolean isLookedAt() {
+        return System.nanoTime() - askedNanos < lingerNanos;
+    }
+
+    /// Whether the caller is the one who works out the next view.
+    private synchronized boolean begins() {
+        if (isBusy) return false;
+        isBusy = true;
+        return true;
+    }
+
+    private synchronized void giveUp() {
+        isBusy = false;
+        notifyAll();
+    }
+
     T get() {
+        asked();
         synchronized (this) {
             long age = System.nanoTime() - atNanos;
             if (value != null && age < everyNanos) return value;
@@ -61,14 +112,13 @@ final class Kept<T> {
         }
     }
 
-    private synchronized void refreshSoon() {
-        if (isBusy) return;
-        isBusy = true;
-        Thread.ofVirtual().start(this::refreshQuietly);
+    private void refreshSoon() {
+        if (begins()) Thread.ofVirtual().start(this::refreshQuietly);
     }
 
     /// The newest view there is, however old; null if there is none within a moment.
     synchronized T soon() {
+        asked();
         if (value == null || System.nanoTime() - atNanos >= everyNanos) refreshSoon();
         await(PATIENCE_MS);
         return value;
@@ -90,10 +140,7 @@ final class Kept<T> {
             refresh();
         } catch (RuntimeException e) {
             // The old view grows too old, and then whoever asks is told why.
-            synchronized (this) {
-                isBusy = false;
-                notifyAll();
-            }
+            giveUp();
         }
     }
 

@@ -41,9 +41,8 @@ public final class Outlook {
         groups = GroupView.next(admin.get(), writtenAt, retention, topics, groups);
         var hot = new ArrayList<Topic>();
         for (MetadataResponse.Topic each : topics.topics()) {
-            float[] rates = topics.traffic().get(each.name());
-            if (each.isInternal() && rates == null) continue;
-            hot.add(new Topic(each.name(), rates == null ? 0 : rates[TopicView.MOMENTS - 1],
+            if (each.isInternal() && !topics.traffic().rates().containsKey(each.name())) continue;
+            hot.add(new Topic(each.name(), topics.traffic().sinceLastLook(each.name()),
                     topics.bytes().getOrDefault(each.name(), -1L)));
         }
         hot.sort(Comparator.comparingDouble(Topic::perSecond).reversed()

@@ -17,7 +17,6 @@ import tools.jackson.core.JsonGenerator;
 /// looks of whoever watches, and are told for the last two minutes. A console that is not part of a node has none.
 public final class Pulse {
     private static final long STEP_NANOS = 2_000_000_000L;
-    private static final int MOMENTS = 60;
     /// Nobody looked for so long: what was before says nothing of now.
     private static final long PAUSE_NANOS = 30_000_000_000L;
 
@@ -80,9 +79,11 @@ public final class Pulse {
         if (last != null && now - last.atNanos > PAUSE_NANOS) moments.clear();
         else if (last != null) {
             double seconds = (now - last.atNanos) / 1e9;
-            moments.add(new Rates((totals.records - last.records) / seconds,
-                    (totals.bytesIn - last.bytesIn) / seconds, (totals.bytesOut - last.bytesOut) / seconds));
-            if (moments.size() > MOMENTS) moments.remove();
+            var mean = new Rates((totals.records - last.records) / seconds,
+                    (totals.bytesIn - last.bytesIn) / seconds, (totals.bytesOut - last.bytesOut) / seconds);
+            // A late look stands for all the moments since the one before, or the chart's times would be wrong.
+            for (long step = last.atNanos / STEP_NANOS; step < now / STEP_NANOS; step++) moments.add(mean);
+            while (moments.size() > Moments.COUNT) moments.remove();
         }
         last = totals;
         writes = times(readings, "Produce", now);

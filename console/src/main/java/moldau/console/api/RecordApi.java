@@ -1,7 +1,6 @@
 package moldau.console.api;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,17 +23,14 @@ import moldau.console.http.Events;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
 import moldau.wire.batch.Header;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
 final class RecordApi {
     private static final int COUNT_MAX = 1_000;
     /// How many a page is told of in a second while it looks on.
     private static final int NEWS_MAX = 200;
+    private static final int NEWS_SIZE_MAX = 1 << 20;
     private static final int MOMENTS = 90;
-    private static final JsonFactory JSON = new JsonFactory();
 
     private final Cluster cluster;
 
@@ -60,11 +56,16 @@ final class RecordApi {
     private void read(Call call) throws IOException {
         Predicate<Received> wanted = Where.of(call.query("where", ""));
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
-        Backwards.Found found = new Backwards(cluster).read(before(call), count, wanted);
+        try (var _ = ReadBudget.SEARCHES.enter()) {
+            tell(call, new Backwards(cluster, before(call), count, wanted).read());
+        }
+    }
+
+    private static void tell(Call call, Backwards.Found found) throws IOException {
         call.json(json -> {
             json.writeStartObject();
             json.writeArrayPropertyStart("records");
-            for (Received each : found.records()) Shown.write(json, each);
+            for (String each : found.records()) json.writeRawValue(each);
             json.writeEndArray();
             json.writeNumberProperty("read", found.read());
             if (!found.isAll()) json.writeStringProperty("next", place(found.next()));
@@ -114,20 +115,23 @@ final class RecordApi {
     private void follow(Call call) throws IOException {
         Predicate<Received> wanted = Where.of(call.query("where", ""));
         List<TopicPartition> partitions = partitions(call);
-        try (Consumer consumer = cluster.consumer()) {
+        try (var _ = ReadBudget.FOLLOWERS.enter(); Consumer consumer = cluster.consumer()) {
             consumer.assign(partitions);
             consumer.seekToEnd(partitions);
             for (TopicPartition each : partitions) consumer.position(each);
             Events events = call.events();
             events.beat();
             while (true) {
-                var records = new ArrayList<Received>();
+                var records = new ArrayList<String>();
                 int came = 0;
+                long size = 0;
                 long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                 for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
                     for (Received each : consumer.poll(Duration.ofNanos(left))) {
                         came++;
-                        if (wanted.test(each) && records.size() < NEWS_MAX) records.add(each);
+                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX || !wanted.test(each)) continue;
+                        records.add(Shown.json(each));
+                        size += records.getLast().length();
                     }
                 }
                 if (came == 0) events.beat();
@@ -136,17 +140,8 @@ final class RecordApi {
         }
     }
 
-    private static String news(List<Received> records, int came) {
-        var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-            json.writeStartObject();
-            json.writeNumberProperty("came", came);
-            json.writeArrayPropertyStart("records");
-            for (Received each : records) Shown.write(json, each);
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        return text.toString();
+    private static String news(List<String> records, int came) {
+        return "{\"came\":" + came + ",\"records\":[" + String.join(",", records) + "]}";
     }
 
     /// How many records came when, over the topic's whole life: from its index of times, so that no

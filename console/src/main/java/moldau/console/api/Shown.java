@@ -1,5 +1,6 @@
 package moldau.console.api;
 
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -8,12 +9,15 @@ import moldau.client.Received;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// How a record is shown: its bytes as text where they are text, else in hexadecimal.
 final class Shown {
     /// Of longer values a page gets the beginning, and is told so.
     private static final int BYTES_MAX = 64 << 10;
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
+    private static final JsonFactory JSON = new JsonFactory();
 
     private Shown() {}
 
@@ -33,14 +37,26 @@ final class Shown {
     }
 
     /// Offsets pass what a number of JavaScript can hold, so they are texts.
-    static void write(JsonGenerator json, Received record) {
+    static String json(Received record) {
+        var text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+            write(json, record);
+        }
+        return text.toString();
+    }
+
+    static int size(Received record) {
+        return length(record.key()) + length(record.value());
+    }
+
+    private static void write(JsonGenerator json, Received record) {
         json.writeStartObject();
         json.writeNumberProperty("partition", record.partition());
         json.writeStringProperty("offset", Long.toString(record.offset()));
         json.writeNumberProperty("at", record.timestampMs());
         bytes(json, "key", record.key());
         bytes(json, "value", record.value());
-        json.writeNumberProperty("size", length(record.key()) + length(record.value()));
+        json.writeNumberProperty("size", size(record));
         json.writeArrayPropertyStart("headers");
         for (Header each : record.headers()) {
             json.writeStartObject();

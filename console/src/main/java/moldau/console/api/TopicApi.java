@@ -51,6 +51,10 @@ final class TopicApi {
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", view.atMs());
+            json.writeArrayPropertyStart("quiet");
+            // The trend of each topic that has none of its own.
+            for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
+            json.writeEndArray();
             json.writeArrayPropertyStart("topics");
             for (MetadataResponse.Topic each : view.topics()) {
                 row(json, view, each, kept.getOrDefault(each.name(), Map.of()),
@@ -75,7 +79,7 @@ final class TopicApi {
                 Reader before = readers.get(topic);
                 Set<String> names = before == null ? new LinkedHashSet<>() : before.groups;
                 names.add(group.name());
-                long most = Math.max(group.behindMs(), before == null ? 0 : before.behindMs);
+                long most = Math.max(group.behindMs(), before == null ? UNKNOWN : before.behindMs);
                 readers.put(topic, new Reader(names, most));
             }
         }
@@ -88,7 +92,7 @@ final class TopicApi {
         json.writeStartObject();
         json.writeStringProperty("name", topic.name());
         json.writeBooleanProperty("internal", topic.isInternal());
-        json.writeNumberProperty("rate", view.rate(topic.name()));
+        json.writeNumberProperty("rate", view.traffic().rate(topic.name()));
         json.writeNumberProperty("bytes", view.bytes().getOrDefault(topic.name(), UNKNOWN));
         json.writeNumberProperty("parts", topic.partitions().size());
         json.writeNumberProperty("copies", topic.partitions().isEmpty()
@@ -99,10 +103,11 @@ final class TopicApi {
         json.writeArrayPropertyStart("readers");
         for (String each : reader.groups) json.writeString(each);
         json.writeEndArray();
-        float[] traffic = view.traffic().get(topic.name());
-        if (traffic != null) {
+        if (view.traffic().rates().containsKey(topic.name())) {
             json.writeArrayPropertyStart("trend");
-            for (float each : traffic) json.writeNumber(Math.round(each * 10) / 10f);
+            for (float each : view.traffic().trend(List.of(topic.name()))) {
+                json.writeNumber(Math.round(each * 10) / 10f);
+            }
             json.writeEndArray();
         }
         json.writeEndObject();
@@ -136,7 +141,7 @@ final class TopicApi {
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
-            json.writeNumberProperty("rate", view.rate(name));
+            json.writeNumberProperty("rate", view.traffic().rate(name));
             json.writeNumberProperty("bytes", view.bytes().getOrDefault(name, UNKNOWN));
             json.writeArrayPropertyStart("readers");
             for (String each : reader.groups) json.writeString(each);

@@ -2,20 +2,20 @@ package moldau.console.api;
 
 /// What the lists show, worked out once for all pages that look.
 final class Views {
-    private static final long TOPICS_EVERY_MS = 2_000;
-    private static final long GROUPS_EVERY_MS = 4_000;
+    /// Longer than any chart reaches back.
+    private static final long LINGER_MS = 5 * 60_000;
 
     private final Kept<TopicView> topics;
     private final Kept<GroupView> groups;
 
     Views(Cluster cluster) {
         var writtenAt = new WrittenAt(cluster::consumer);
-        topics = new Kept<>(TOPICS_EVERY_MS, before -> TopicView.next(cluster.admin(), before),
-                TopicView::isWhole);
+        topics = new Kept<>(TopicView.AXIS.stepMs(), before -> TopicView.next(cluster.admin(), before),
+                TopicView::isWhole).lingers(LINGER_MS);
         var retention = new Retention();
-        groups = new Kept<>(GROUPS_EVERY_MS, before ->
+        groups = new Kept<>(GroupView.AXIS.stepMs(), before ->
                 GroupView.next(cluster.admin(), writtenAt, retention, topics.get(), before),
-                GroupView::isWhole);
+                GroupView::isWhole).lingers(LINGER_MS);
     }
 
     TopicView topics() {

@@ -71,7 +71,7 @@ final class WrittenAt {
                     Place place = open.remove(partition);
                     if (place == null) continue;
                     known.put(place, each.timestampMs());
-                    consumer.pause(List.of(partition));
+                    ReadBudget.letGo(consumer, partition);
                 }
             }
         }

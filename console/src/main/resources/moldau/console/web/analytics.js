@@ -1,7 +1,8 @@
 /* Who is on the site now. Everything comes from the stores of a Streams program, once a second. */
-import { $, h, s, wave } from './dom.js';
+import { $, h, put, s, wave } from './dom.js';
 import { fmt } from './format.js';
 import { smooth } from './charts.js';
+import { answered, failed } from './connection.js';
 import { frame } from './shell.js';
 import { post } from './api.js';
 import { params } from './address.js';
@@ -61,7 +62,7 @@ function drawStrip() {
       ),
     ];
   };
-  river.replaceChildren(...bars.flatMap(bar));
+  put(river, ...bars.flatMap(bar));
   if (!calm.matches && isLive)
     river.animate([{ transform: 'translateX(0)' }, { transform: `translateX(${-width}px)` }], {
       duration: 1000,
@@ -108,7 +109,8 @@ function drawOver() {
   };
   const ticks = [0, 1, 2, 3, 4].map((i) => Math.round((i / 4) * last));
   const anchors = ['start', 'middle', 'middle', 'middle', 'end'];
-  box.replaceChildren(
+  put(
+    box,
     s(
       'svg',
       {
@@ -189,7 +191,8 @@ function drawFunnel() {
     ? `${((steps[last][1] / most) * 100).toFixed(1)} % of full baskets were paid`
     : '';
   if (width < 720) {
-    box.replaceChildren(
+    put(
+      box,
       ...steps.map(([what, n]) =>
         h('div.lv', { '--part': n / most }, what, h('span.v', {}, fmt.int(n))),
       ),
@@ -220,7 +223,8 @@ function drawFunnel() {
   const share = (i) =>
     i > 0 &&
     h('span.faint', {}, ` ${Math.round((steps[i][1] / Math.max(1, steps[i - 1][1])) * 100)} %`);
-  box.replaceChildren(
+  put(
+    box,
     h(
       'div.ends',
       {},
@@ -241,14 +245,16 @@ const TONES = ['var(--c1)', 'color-mix(in srgb, var(--c1) 62%, var(--surface))',
 function drawDevices() {
   const all = it.devices.slice(0, 3),
     sum = all.reduce((a, [, n]) => a + n, 0) || 1;
-  $('devices').replaceChildren(
+  put(
+    $('devices'),
     ...all.map(([, n], i) => {
       const part = h('i', { '--tone': TONES[i] });
       part.style.flexGrow = n;
       return part;
     }),
   );
-  $('devkeys').replaceChildren(
+  put(
+    $('devkeys'),
     ...all.map(([what, n], i) =>
       h('span', { '--tone': TONES[i] }, `${what} ${Math.round((n / sum) * 100)} %`),
     ),
@@ -268,7 +274,8 @@ function drawNodes() {
   $('nodes').hidden = !it.nodes.length;
   $('note').hidden = !it.nodes.length;
   $('note').textContent = it.nodes.length ? 'Stop a node: the counts go on.' : '';
-  $('nodes').replaceChildren(
+  put(
+    $('nodes'),
     ...it.nodes.map((node) =>
       h(
         `div.node${node.up ? '' : '.down'}`,
@@ -305,7 +312,8 @@ function drawLedger(it) {
     [`− ${fmt.int(it.counted)}`, 'counted'],
     [`− ${fmt.int(way)}`, 'on the way'],
   ];
-  $('ledger').replaceChildren(
+  put(
+    $('ledger'),
     ...rows.flatMap(([n, what]) => [h('dt', {}, n), h('dd', {}, what)]),
     h(`dt.sum${lost || twice ? '.bad' : ''}`, {}, fmt.int(lost || twice)),
     h('dd.sum', {}, twice ? 'too many' : 'lost'),
@@ -365,7 +373,7 @@ function fill() {
 const news = new EventSource('/api/analytics/news');
 news.addEventListener('site', (event) => {
   it = JSON.parse(event.data);
-  $('lost').hidden = true;
+  answered('site');
   if (!before) fill();
   else {
     const seconds = Math.max(1, Math.round((it.at - before.at) / 1000));
@@ -383,19 +391,12 @@ news.addEventListener('count', (event) => {
   const { sent, counted } = JSON.parse(event.data);
   if (isLive && !document.hidden) drawLedger({ ...it, sent, counted });
 });
-news.onerror = () => {
-  $('lost').hidden = false;
-  $('lost').className = 'banner';
-  const since = it ? ` What you see is from ${fmt.clock(it.at)}.` : '';
-  $('lost').replaceChildren(
-    h('span', {}, h('b', {}, 'No connection.'), ` Trying again by itself.${since}`),
-  );
-};
+news.onerror = () => failed('site');
 
 const setLive = (on) => {
   isLive = on;
   $('live').setAttribute('aria-pressed', String(on));
-  $('live').replaceChildren(wave(), 'Live');
+  put($('live'), wave(), 'Live');
 };
 $('live').onclick = () => setLive(!isLive);
 setLive(true);

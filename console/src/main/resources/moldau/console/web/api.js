@@ -1,3 +1,8 @@
+import { answered, failed } from './connection.js';
+
+/** A node that hangs is as good as gone. */
+const PATIENCE_MS = 10_000;
+
 /** What the node answered instead of what was asked for. */
 export class Refused extends Error {
   constructor(status, message) {
@@ -15,7 +20,7 @@ async function answer(response) {
   return body;
 }
 
-export const get = async (path) => answer(await fetch(path));
+export const get = async (path, options) => answer(await fetch(path, options));
 
 let token;
 /** Changes something. The token shows that a page of this console asks. */
@@ -27,20 +32,22 @@ export async function post(path, body) {
 
 /**
  * Asks again and again while the page is looked at; a hidden tab does no work. `draw` is given each
- * answer; `lost` the fault, once, until an answer comes again. Returns a function that asks at once.
+ * answer; while there is none the page says so. Returns a function that asks at once.
  */
-export function watch(path, everyMs, draw, lost) {
+export function watch(path, everyMs, draw) {
   let timer,
     asked = 0;
   const look = async () => {
     clearTimeout(timer);
     const mine = ++asked;
     if (!document.hidden) {
-      try {
-        const found = await get(typeof path === 'function' ? path() : path);
-        if (mine === asked) draw(found);
-      } catch (fault) {
-        if (mine === asked) lost(fault);
+      const found = await get(path, { signal: AbortSignal.timeout(PATIENCE_MS) }).catch((fault) => {
+        if (mine === asked) failed(path, fault);
+      });
+      if (found && mine === asked) {
+        answered(path);
+        // What one answer does to the page must not end the asking.
+        queueMicrotask(() => draw(found));
       }
     }
     if (mine === asked) timer = setTimeout(look, everyMs);

@@ -1,14 +1,31 @@
 import { s } from './dom.js';
 
+/** The stretches of a series that were measured, as points; a negative value is a gap. */
+export function stretches(values, x, y) {
+  const all = [];
+  values.forEach((v, i) => {
+    if (v < 0) return;
+    if (i === 0 || values[i - 1] < 0) all.push([]);
+    all.at(-1).push([x(i), y(v)]);
+  });
+  return all;
+}
+
+/** The paths of a series: its line, and the area between the line and `ground`. */
+export function paths(parts, ground) {
+  return {
+    line: parts.map(smooth).join(''),
+    area: parts.map((p) => `${smooth(p)}L${p.at(-1)[0]} ${ground}L${p[0][0]} ${ground}Z`).join(''),
+  };
+}
+
 /** floor: the value that fills the height at least, so that small noise looks small */
 export function spark(values, { w = 72, h: height = 20, tone, fill = true, floor = 1e-9 } = {}) {
   const top = Math.max(...values, floor),
     n = values.length - 1;
-  const line = values
-    .map(
-      (v, i) => `${((i / n) * w).toFixed(1)} ${(height - 1 - (v / top) * (height - 3)).toFixed(1)}`,
-    )
-    .join('L');
+  const x = (i) => (i / n) * w,
+    y = (v) => height - 1 - (v / top) * (height - 3);
+  const { line, area } = paths(stretches(values, x, y), height);
   return s(
     'svg',
     {
@@ -19,8 +36,8 @@ export function spark(values, { w = 72, h: height = 20, tone, fill = true, floor
       '--tone': tone,
       'aria-hidden': 'true',
     },
-    fill && s('path', { class: 'under', d: `M0 ${height}L${line}L${w} ${height}Z` }),
-    s('path', { d: `M${line}` }),
+    fill && s('path', { class: 'under', d: area }),
+    s('path', { d: line }),
   );
 }
 

@@ -1,4 +1,4 @@
-import { $, h, icon } from './dom.js';
+import { $, h, icon, put } from './dom.js';
 import { fmt, name } from './format.js';
 import { frame } from './shell.js';
 import { get, watch } from './api.js';
@@ -22,18 +22,22 @@ let settings = [],
 
 frame('cluster');
 
+const count = (n) => (n === undefined ? '–' : fmt.int(n));
+
 function node(it, quorum) {
   const used = it.totalBytes ? it.usedBytes / it.totalBytes : 0;
   const cells = [
     [
       h('b', {}, fmt.int(it.id)),
-      h('span.faint.sub', {}, quorum?.leader === it.id ? 'leads the quorum' : ''),
+      it.up
+        ? h('span.faint.sub', {}, quorum?.leader === it.id ? 'leads the quorum' : '')
+        : h('span.bad.sub', {}, 'down'),
     ],
     h('span.mono', {}, it.address),
     it.rack ?? '–',
-    fmt.int(it.leads ?? 0),
-    fmt.int(it.replicas ?? 0),
-    it.missing ? h('span.hot', {}, fmt.int(it.missing)) : h('span.faint', {}, '0'),
+    count(it.leads),
+    count(it.replicas),
+    it.missing ? h('span.hot', {}, fmt.int(it.missing)) : h('span.faint', {}, count(it.missing)),
     it.totalBytes
       ? h(
           'div.disk',
@@ -58,15 +62,17 @@ function voter(it, quorum) {
       : '';
   const said = isLeader
     ? 'leads'
-    : it.lacks
-      ? `lacks ${fmt.int(it.lacks)} records${heard}`
-      : `has everything${heard}`;
+    : it.silent
+      ? `does not answer${heard}`
+      : it.lacks
+        ? `lacks ${fmt.int(it.lacks)} records${heard}`
+        : `has everything${heard}`;
   return h(
     'div.lv',
     {},
     h('span', {}, `Node ${it.id}`),
-    h(`span.cut.${it.lacks ? 'warn' : 'soft'}`, {}, said),
-    h('span.v.mono.soft', {}, fmt.int(BigInt(it.end))),
+    h(`span.cut.${it.silent ? 'bad' : it.lacks ? 'warn' : 'soft'}`, {}, said),
+    h('span.v.mono.soft', {}, it.end === '-1' ? '–' : fmt.int(BigInt(it.end))),
   );
 }
 
@@ -79,7 +85,8 @@ function missing(it) {
     missing(it);
   };
   $('under').textContent = it.missingInAll ? fmt.int(it.missingInAll) : '';
-  $('missing').replaceChildren(
+  put(
+    $('missing'),
     ...shown.map((p) =>
       h(
         'div.lv',
@@ -96,19 +103,20 @@ function missing(it) {
 
 function told(it) {
   $('release').textContent = it.release;
-  $('cid').replaceChildren(it.cluster, icon('copy'));
+  put($('cid'), it.cluster, icon('copy'));
   $('cid').onclick = () => copy(it.cluster);
-  $('nodes').replaceChildren(
+  put(
+    $('nodes'),
     h(
       'div.tr.th',
       {},
       NODE_COLUMNS.map(([text, more]) => h(`span${more}`, {}, text)),
     ),
-    ...it.nodes.map((each) => node(each, it.quorum)),
+    it.nodes.sort((a, b) => a.id - b.id).map((each) => node(each, it.quorum)),
   );
   if (it.quorum) {
     $('epoch').textContent = `epoch ${fmt.int(it.quorum.epoch)}, led by node ${it.quorum.leader}`;
-    $('quorum').replaceChildren(...it.quorum.voters.map((each) => voter(each, it.quorum)));
+    put($('quorum'), ...it.quorum.voters.map((each) => voter(each, it.quorum)));
   }
   missing(it);
 }
@@ -128,7 +136,8 @@ function conf() {
     };
     return h('button', { 'aria-pressed': String(value === isOnlyChanged), onclick: choose }, text);
   };
-  $('only').replaceChildren(
+  put(
+    $('only'),
     ...[
       ['Changed', true],
       [`All ${settings.length}`, false],
@@ -140,7 +149,8 @@ function conf() {
     ['Comes from', '.wide'],
     ['What it does', '.wide.roomy'],
   ];
-  $('conf').replaceChildren(
+  put(
+    $('conf'),
     h(
       'div.tr.th',
       {},
@@ -171,8 +181,9 @@ function conf() {
     );
 }
 
+$('q').value = params.get('q') ?? '';
 $('q').oninput = conf;
-watch('/api/cluster', 3000, told, (fault) => say(fault.message));
+watch('/api/cluster', 3000, told);
 get('/api/settings').then(
   (it) => {
     settings = it.settings.sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -34,6 +34,11 @@ export function h(tag, props, ...kids) {
   if (classes.length) node.className = classes.join(' ');
   return make(node, props, kids);
 }
+/** Gives a node these children in place of those it has; as with `h`, what is false or null is left out. */
+export function put(node, ...kids) {
+  node.replaceChildren();
+  return make(node, null, kids);
+}
 export const s = (tag, props, ...kids) => make(document.createElementNS(SVG, tag), props, kids);
 export const $ = (id) => document.getElementById(id);
 

@@ -5,8 +5,10 @@ const whole = new Intl.NumberFormat('en-GB');
 export const fmt = {
   int: (n) => whole.format(n),
   rate: (n) =>
-    n === 0
-      ? '0'
+    n <= 0
+      ? n < 0
+        ? '–'
+        : '0'
       : n < 0.1
         ? '< 0.1'
         : n < 10
@@ -55,7 +57,3 @@ export const name = (text, keep = 10) =>
         h('span', {}, text.slice(0, -keep)),
         h('span', {}, text.slice(-keep)),
       );
-
-/** A word for the shell, quoted only when it has to be */
-export const quote = (text) =>
-  /^[\w.\/:@-]+$/.test(text) ? text : `'${String(text).replaceAll("'", "'\\''")}'`;

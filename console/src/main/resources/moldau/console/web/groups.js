@@ -1,8 +1,9 @@
-import { $, h, icon, s } from './dom.js';
-import { fmt, name, quote } from './format.js';
-import { smooth, spark } from './charts.js';
+import { $, h, icon, put, s } from './dom.js';
+import { fmt, name } from './format.js';
+import { paths, spark, stretches } from './charts.js';
 import { LATE_MS, frame } from './shell.js';
 import { get, post, watch } from './api.js';
+import { moldau } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { copy, say, state } from './talk.js';
@@ -11,7 +12,8 @@ const STEP_MS = 4000;
 const NOISE_MS = 20_000;
 let groups = [],
   current = params.get('group'),
-  detail = null;
+  detail = null,
+  measuredAt = 0;
 
 frame('groups');
 
@@ -72,9 +74,10 @@ function chart(g) {
       last = g.trend.length - 1;
     const x = (i) => (i / last) * (width - 6),
       y = (v) => low - (v / most) * (low - 14);
-    const line = smooth(g.trend.map((v, i) => [x(i), y(v)]));
+    const { line, area } = paths(stretches(g.trend, x, y), low);
     const ages = [4, 3, 2, 1, 0];
-    box.replaceChildren(
+    put(
+      box,
       s(
         'svg',
         {
@@ -98,13 +101,14 @@ function chart(g) {
                 y: height - 3,
                 'text-anchor': ['start', 'middle', 'middle', 'middle', 'end'][i],
               },
-              fmt.clock(Date.now() - (age * last * STEP_MS) / 4),
+              fmt.clock(measuredAt - (age * last * STEP_MS) / 4),
             ),
           ),
         ),
-        s('path', { class: 'fillt', d: `${line}L${x(last)} ${low}L0 ${low}Z` }),
+        s('path', { class: 'fillt', d: area }),
         s('path', { class: 'linet', d: line }),
-        s('circle', { class: 'dott', cx: x(last), cy: y(g.trend[last]), r: 4.5 }),
+        g.trend[last] >= 0 &&
+          s('circle', { class: 'dott', cx: x(last), cy: y(g.trend[last]), r: 4.5 }),
       ),
     );
   };
@@ -122,7 +126,10 @@ const loses = (g) =>
       : ` In ${behind(g.leftMs)} retention begins to delete what it has not read.`;
 
 function why(g) {
-  const members = detail?.members.length ?? 0;
+  // Until its members are known, its state tells whether it has any.
+  const members = detail?.members.length ?? (g.state === 'Empty' ? 0 : 1);
+  if (g.behindMs < 0 && (members || !g.records))
+    return ['Not known.', 'How far it is behind cannot be measured just now.'];
   if (g.records && !members) return ['Nobody is reading.', `${fmt.int(g.records)} records wait.`];
   if (!members) return ['Nobody is reading.', 'It has read everything there is.'];
   if (g.state !== 'Stable')
@@ -203,10 +210,11 @@ function draw() {
   const g = groups.find((each) => each.name === current),
     box = $('detail');
   $('split').classList.toggle('open', !!g);
-  if (!g) return box.replaceChildren();
+  if (!g) return put(box);
   const [first, rest] = why(g);
   const topics = Map.groupBy(detail?.partitions ?? [], (p) => p.topic);
-  box.replaceChildren(
+  put(
+    box,
     h(
       'header.bar',
       {},
@@ -221,7 +229,13 @@ function draw() {
     h(
       'div.pad',
       {},
-      h('p.lead', {}, h(`b${g.behindMs > LATE_MS ? '.warn' : ''}`, {}, first), ` ${rest}`, h('span.warn', {}, loses(g))),
+      h(
+        'p.lead',
+        {},
+        h(`b${g.behindMs > LATE_MS ? '.warn' : ''}`, {}, first),
+        ` ${rest}`,
+        h('span.warn', {}, loses(g)),
+      ),
       h(
         'section.sec',
         {},
@@ -287,7 +301,7 @@ function reset(g) {
       time: `@${time.value.replace(' ', 'T')}:00Z`,
       by: count.value,
     }[ways[way]];
-    return `moldau group reset ${quote(g.name)} --to ${quote(to)} --dry-run`;
+    return moldau('group reset', g.name, '--to', to, '--dry-run');
   };
   const difference = (p) => BigInt(p.then) - BigInt(p.now);
   const signed = (n) => `${n > 0n ? '+' : n < 0n ? '−' : ''}${fmt.int(n < 0n ? -n : n)}`;
@@ -314,7 +328,8 @@ function reset(g) {
         { 'aria-pressed': String(each === way), onclick: () => ((way = each), preview()) },
         each,
       );
-    box.replaceChildren(
+    put(
+      box,
       h('h2', { id: 'reset-h' }, `Where should ${g.name} go on reading?`),
       h(
         'div.row.wrap',
@@ -389,6 +404,7 @@ async function look() {
 
 function told(found) {
   groups = found.groups;
+  measuredAt = found.at;
   $('empty')?.remove();
   $('split').hidden = !groups.length;
   if (!groups.length) {
@@ -399,7 +415,7 @@ function told(found) {
         state({
           title: 'Nobody reads yet',
           text: 'A group appears here when its first member joins. You will see how far behind it is, in seconds.',
-          commands: [['Start one', 'moldau consume clicks --group first-group']],
+          commands: [['Start one', moldau('consume', 'clicks', '--group', 'first-group')]],
         }),
       ),
     );
@@ -411,7 +427,7 @@ function told(found) {
 }
 
 $('q').oninput = rows;
-const refresh = watch('/api/groups', STEP_MS, told, (fault) => say(fault.message));
+const refresh = watch('/api/groups', STEP_MS, told);
 addEventListener('keydown', (e) => {
   if (e.target.closest('input, dialog')) return;
   const step = { j: 1, k: -1, ArrowDown: 1, ArrowUp: -1 }[e.key];

@@ -1,8 +1,9 @@
-import { $, h, s, wave } from './dom.js';
+import { $, h, put, s, wave } from './dom.js';
 import { fmt, name } from './format.js';
-import { smooth } from './charts.js';
+import { paths, stretches } from './charts.js';
 import { LATE_MS, frame } from './shell.js';
-import { get, watch } from './api.js';
+import { watch } from './api.js';
+import { moldau, script } from './commands.js';
 import { state } from './talk.js';
 
 const STEP_MS = 2000;
@@ -19,12 +20,14 @@ let heardAt = 0;
 const link = (text, href, tone) => h(`a.${tone}`, { href }, text);
 const many = (n, one, more) => `${fmt.int(n)} ${n === 1 ? one : more}`;
 
+const areDown = ({ down }) =>
+  down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
+
 /** One sentence that a tired person understands. */
 function health(it) {
   const late = it.behind.filter((g) => g.behindMs > LATE_MS);
-  const said = [
-    it.brokers === 1 ? 'The broker is up' : `All ${it.brokers} brokers that are there are up`,
-  ];
+  const all = it.brokers === 1 ? 'The broker is up' : `All ${it.brokers} brokers are up`;
+  const said = [it.down.length ? link(areDown(it), 'cluster', 'bad') : all];
   if (it.leaderless)
     said.push(
       link(
@@ -44,21 +47,23 @@ function health(it) {
       behind,
     ]);
   }
-  if (said.length === 1) return [said[0], it.groups ? ', and every group keeps up.' : '.'];
+  if (said.length === 1)
+    return [said[0], it.groups && !it.unmeasured ? ', and every group keeps up.' : '.'];
   return said
     .flatMap((each, i) => [i === 0 ? '' : i === said.length - 1 ? ', and ' : ', ', each])
     .concat('.');
 }
 
 function figures(it) {
-  const rate = it.traffic.slice(-5).reduce((a, b) => a + b, 0) / 5;
+  const measured = it.traffic.slice(-5).filter((each) => each >= 0);
+  const rate = measured.length ? measured.reduce((a, b) => a + b) / measured.length : -1;
   const worst = it.behind[0];
   const late = worst && worst.behindMs > 0;
   const lately = pulse.moments.slice(-5);
   const mean = (key) => lately.reduce((a, b) => a + b[key], 0) / lately.length;
-  const here = it.brokers === 1 ? '' : ` at node ${pulse.node}`;
+  const here = isAlone ? '' : ` at node ${pulse.node}`;
   const all = [
-    lately.length && it.brokers === 1
+    lately.length && isAlone
       ? ['Written', `${fmt.bytes(Math.round(mean('bytesIn')))}/s`, `${fmt.rate(rate)} records/s`]
       : ['Written', `${fmt.rate(rate)} /s`, 'records, over ten seconds'],
     lately.length && ['Read', `${fmt.bytes(Math.round(mean('bytesOut')))}/s`, `by clients${here}`],
@@ -74,13 +79,20 @@ function figures(it) {
     ],
     [
       'Furthest behind',
-      late ? fmt.span(worst.behindMs / 1000) : 'nobody',
-      late ? worst.name : `of ${many(it.groups, 'group', 'groups')}`,
+      late ? fmt.span(worst.behindMs / 1000) : it.unmeasured ? '–' : 'nobody',
+      late
+        ? worst.name
+        : it.unmeasured
+          ? 'not known just now'
+          : `of ${many(it.groups, 'group', 'groups')}`,
       late && worst.behindMs > LATE_MS && 'warn',
     ],
-    ['Brokers', fmt.int(it.brokers), it.release],
+    it.brokers < it.brokersInAll
+      ? ['Brokers', `${it.brokers} of ${it.brokersInAll}`, it.release, 'bad']
+      : ['Brokers', fmt.int(it.brokers), it.release],
   ].filter(Boolean);
-  $('figures').replaceChildren(
+  put(
+    $('figures'),
     ...all.map(([what, value, more, tone]) =>
       h(
         'div',
@@ -99,11 +111,16 @@ function drawFlow() {
   const box = $('flow');
   if (!box?.clientWidth || !traffic.length) return;
   const known = pulse.moments,
-    none = Array(MOMENTS - known.length).fill(0);
+    none = Array(MOMENTS - known.length).fill(-1);
   const both = known.length > 1 && isAlone;
   const ins = both ? none.concat(known.map((m) => m.bytesIn)) : traffic;
   const outs = both ? none.concat(known.map((m) => m.bytesOut)) : [];
-  const say = (n) => (both ? `${fmt.bytes(Math.round(n))}/s` : `${fmt.rate(n)} records/s`);
+  const say = (n) =>
+    n < 0
+      ? 'not measured yet'
+      : both
+        ? `${fmt.bytes(Math.round(n))}/s`
+        : `${fmt.rate(n)} records/s`;
   const width = box.clientWidth,
     height = width < 600 ? 150 : 190;
   const low = height - 22,
@@ -114,29 +131,37 @@ function drawFlow() {
     shore = both ? 26 + (room * most) / (most + mostOut) : low,
     scale = both ? room / (most + mostOut) : room / most;
   const x = (i) => (i / last) * width;
-  const line = (list, sign, part) =>
-    smooth(list.map((v, i) => [x(i), shore + sign * v * scale * part]));
+  const shape = (list, sign, part) =>
+    paths(
+      stretches(list, x, (v) => shore + sign * v * scale * part),
+      shore,
+    );
   const bank = (list, sign, kind, far) => [
-    s('path', { class: kind, d: `${line(list, sign, 1)}L${width} ${shore}L0 ${shore}Z` }),
-    s('path', { class: 'eddy', d: line(list, sign, 0.66) }),
-    s('path', { class: 'eddy', d: line(list, sign, 0.33) }),
-    s('path', { class: far, d: line(list, sign, 1) }),
+    s('path', { class: kind, d: shape(list, sign, 1).area }),
+    s('path', { class: 'eddy', d: shape(list, sign, 0.66).line }),
+    s('path', { class: 'eddy', d: shape(list, sign, 0.33).line }),
+    s('path', { class: far, d: shape(list, sign, 1).line }),
   ];
   const ages = width < 600 ? [120, 60, 0] : [120, 90, 60, 30, 0];
-  box.replaceChildren(
+  put(
+    box,
     s(
       'svg',
       {
         height,
         role: 'img',
-        'aria-label': `Written ${say(ins[last])} now, ${say(most)} at most${both ? `; read ${say(outs[last])}` : ''}`,
+        'aria-label': `Written ${say(ins[last])} now, ${say(Math.max(...ins))} at most${both ? `; read ${say(outs[last])}` : ''}`,
       },
       bank(ins, -1, 'in', 'shore'),
       both && bank(outs, 1, 'out', 'shore far'),
       s(
         'g',
         { class: 'bank' },
-        s('text', { x: width < 600 ? 16 : 24, y: 16 }, `${both ? 'written, ' : ''}${say(most)}`),
+        s(
+          'text',
+          { x: width < 600 ? 16 : 24, y: 16 },
+          `${both ? 'written, ' : ''}${say(Math.max(...ins))}`,
+        ),
         both &&
           s('text', { x: width < 600 ? 16 : 24, y: low - 6 }, `read, ${say(Math.max(...outs))}`),
       ),
@@ -163,6 +188,8 @@ function drawFlow() {
 /** What a person should know of, the worst first. */
 function look(it) {
   const found = [];
+  if (it.down.length)
+    found.push(['bad', areDown(it), 'The cluster has not heard from there.', 'cluster', '']);
   if (it.leaderless)
     found.push([
       'bad',
@@ -196,7 +223,8 @@ function look(it) {
       g.leftMs ? `in ${fmt.span(g.leftMs / 1000)}` : 'now',
     ]);
   const tones = { bad: 'var(--bad)', warn: 'var(--warn)', hot: 'var(--accent)' };
-  $('look').replaceChildren(
+  put(
+    $('look'),
     ...(found.length
       ? found.map(([tone, what, why, href, since]) =>
           h(
@@ -220,14 +248,15 @@ function look(it) {
   );
 }
 
-async function busiest() {
-  const { topics } = await get('/api/topics');
+function busiest({ topics }) {
+  const isKnown = topics.every((t) => t.rate >= 0);
   const busy = topics
     .filter((t) => t.rate > 0 && !t.internal)
     .sort((a, b) => b.rate - a.rate)
     .slice(0, 8);
   const most = busy[0]?.rate ?? 1;
-  $('busy').replaceChildren(
+  put(
+    $('busy'),
     ...(busy.length
       ? busy.map((t) =>
           h(
@@ -237,56 +266,42 @@ async function busiest() {
             h('span.v', {}, fmt.rate(t.rate)),
           ),
         )
-      : [h('p.faint.pad', {}, 'Nothing is being written just now.')]),
+      : [h('p.faint.pad', {}, isKnown ? 'Nothing is being written just now.' : 'Measuring…')]),
   );
 }
 
-function firstRun(it) {
-  const more = it.bootstrap.endsWith(':9092') ? '' : ` -b ${it.bootstrap}`;
-  $('main').replaceChildren(
+function firstRun() {
+  put(
+    $('main'),
     state({
       level: 'h1',
       title: 'The broker is running. Nothing has been written yet.',
       text: 'Each line below can be copied; every Kafka client works as it is.',
       commands: [
-        ['Create a topic', `moldau topic create clicks${more}`],
-        ['Write a record', `echo hello | moldau produce clicks${more}`],
-        ['Read it again', `moldau consume clicks --from-beginning${more}`],
-        [
-          'With your tools',
-          `kafka-console-producer.sh --topic clicks --bootstrap-server ${it.bootstrap}`,
-        ],
+        ['Create a topic', moldau('topic create', 'clicks')],
+        ['Write a record', `echo hello | ${moldau('produce', 'clicks')}`],
+        ['Read it again', moldau('consume', 'clicks', '--from-beginning')],
+        ['With your tools', script('kafka-console-producer.sh', '--topic', 'clicks')],
       ],
     }),
   );
 }
 
 let isFirstRun = false;
-function told(it, fault) {
-  if (isFirstRun && it?.topics) location.reload();
+function told(it) {
+  const isEmpty = !it.topics && !it.groups && !it.down.length;
+  if (isFirstRun && !isEmpty) location.reload();
   if (isFirstRun) return;
-  if (fault) {
-    $('lost').hidden = false;
-    $('lost').className = 'banner';
-    const since = heardAt ? ` What you see is from ${fmt.clock(heardAt)}.` : '';
-    $('lost').replaceChildren(
-      h('span', {}, h('b', {}, 'No connection.'), ` ${fault.message}.${since}`),
-    );
-    for (const id of ['figures', 'flow', 'health']) $(id).classList.add('stale');
-    return;
-  }
-  $('lost').hidden = true;
-  for (const id of ['figures', 'flow', 'health']) $(id).classList.remove('stale');
-  if (!it.topics && !it.groups) {
+  if (isEmpty) {
     isFirstRun = true;
-    firstRun(it);
+    firstRun();
     return;
   }
   heardAt = it.at;
   if (!isLive) return;
   traffic = it.traffic;
-  isAlone = it.brokers === 1;
-  $('health').replaceChildren(...health(it).flat());
+  isAlone = it.brokersInAll === 1;
+  put($('health'), health(it));
   figures(it);
   look(it);
   drawFlow();
@@ -295,21 +310,11 @@ function told(it, fault) {
 const setLive = (on) => {
   isLive = on;
   $('live').setAttribute('aria-pressed', String(on));
-  $('live').replaceChildren(wave(), 'Live');
+  put($('live'), wave(), 'Live');
 };
 $('live').onclick = () => setLive(!isLive);
 setLive(true);
 frame('home', told);
-watch(
-  '/api/pulse',
-  STEP_MS,
-  (now) => (pulse = now),
-  () => (pulse = { moments: [] }),
-);
+watch('/api/pulse', STEP_MS, (now) => (pulse = now));
 new ResizeObserver(drawFlow).observe($('flow'));
-watch(
-  '/api/summary',
-  STEP_MS * 3,
-  () => isFirstRun || busiest(),
-  () => {},
-);
+watch('/api/topics', STEP_MS * 2, (found) => isFirstRun || busiest(found));

@@ -1,5 +1,5 @@
 /* The whole life of a topic as a slider: how much came when. Its handle is the newest record shown. */
-import { $, h, s } from './dom.js';
+import { $, h, put, s } from './dom.js';
 import { fmt } from './format.js';
 import { get } from './api.js';
 import { params, remember } from './address.js';
@@ -43,7 +43,8 @@ export function life(path, moved) {
         : count * it.stepMs > 2 * 864e5
           ? fmt.day(timeOf((i / 4) * count))
           : fmt.clock(timeOf((i / 4) * count)).slice(0, 5);
-    box.replaceChildren(
+    put(
+      box,
       s(
         'svg',
         { height: HEIGHT + 16, width: '100%', 'aria-hidden': 'true' },

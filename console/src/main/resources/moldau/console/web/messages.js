@@ -3,6 +3,7 @@ import { $, h } from './dom.js';
 import { fmt } from './format.js';
 import { frame } from './shell.js';
 import { get } from './api.js';
+import { moldau } from './commands.js';
 import { params } from './address.js';
 import { state } from './talk.js';
 import { records } from './records.js';
@@ -49,14 +50,20 @@ try {
     $('main').append(tab === 'partitions' ? partitions(info) : settings(info));
   }
 } catch (fault) {
+  const isMissing = fault.status === 404 || fault.status === 409;
   clear();
   $('send').hidden = true;
   $('main').append(
     state({
       title: fault.message,
-      text: 'It may have been deleted, or never made.',
+      text: isMissing
+        ? 'It may have been deleted, or never made.'
+        : 'Load the page again to try once more.',
       act: h('a.btn', { href: 'topics' }, 'All topics'),
-      commands: [['Make it', `moldau topic create ${topic}`]],
+      commands:
+        isMissing && /^[\w.-]{1,249}$/.test(topic)
+          ? [['Make it', moldau('topic create', topic)]]
+          : [],
     }),
   );
 }

@@ -1,4 +1,4 @@
-import { h, icon } from './dom.js';
+import { h, icon, put } from './dom.js';
 import { params } from './address.js';
 import { fmt } from './format.js';
 import { get } from './api.js';
@@ -14,8 +14,10 @@ const PAGES = [
 
 /** What can be found now: pages and actions always, the rest if the cluster answers. */
 async function everything() {
-  const [summary, topics, groups] = await Promise.all(
-    ['summary', 'topics', 'groups'].map((what) => get(`/api/${what}`).catch(() => ({}))),
+  const [summary, topics, groups, settings] = await Promise.all(
+    ['summary', 'topics', 'groups', 'settings'].map((what) =>
+      get(`/api/${what}`).catch(() => ({})),
+    ),
   );
   const things = [
     { kind: 'Do', icon: 'plus', text: 'Create a topic', href: 'topics?new=1' },
@@ -45,6 +47,13 @@ async function everything() {
       text: t.name,
       right: `${fmt.rate(t.rate)} /s`,
       href: `messages?topic=${encodeURIComponent(t.name)}`,
+    });
+  for (const each of settings.settings ?? [])
+    things.push({
+      kind: 'Settings',
+      icon: 'cluster',
+      text: each.name,
+      href: `cluster?q=${encodeURIComponent(each.name)}#settings`,
     });
   return things;
 }
@@ -99,7 +108,8 @@ export async function openPalette() {
         .flatMap((k) => found.filter((t) => t.kind === k));
     at = Math.min(at, Math.max(0, found.length - 1));
     let kind;
-    list.replaceChildren(
+    put(
+      list,
       ...found.flatMap((t, i) => {
         const item = h(
           'li',
@@ -123,8 +133,7 @@ export async function openPalette() {
         return head ? [head, item] : [item];
       }),
     );
-    if (!found.length)
-      list.replaceChildren(h('li.h', {}, `Nothing is called “${ask.value}” on this cluster`));
+    if (!found.length) put(list, h('li.h', {}, `Nothing is called “${ask.value}” on this cluster`));
     pick();
   };
   const pick = () => {

@@ -1,6 +1,7 @@
 /* One record in words: a line in the list, and everything in the drawer. */
 import { h } from './dom.js';
-import { fmt, quote } from './format.js';
+import { fmt } from './format.js';
+import { kcat, moldau } from './commands.js';
 import { copy } from './talk.js';
 
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
@@ -63,7 +64,7 @@ function pretty(value, depth = 0) {
 }
 
 /** What the drawer shows below its head. */
-export function whole(topic, record, bootstrap, sameKey) {
+export function whole(topic, record, sameKey) {
   const json = parsed(record.value);
   const kind =
     record.value === null
@@ -104,7 +105,7 @@ export function whole(topic, record, bootstrap, sameKey) {
     null,
     2,
   );
-  const place = `-p ${record.partition} -o ${record.offset}`;
+  const place = ['-p', record.partition, '-o', record.offset];
   const button = (label, what, code) => h('button.btn', { onclick: () => copy(code, what) }, label);
   return [
     h(
@@ -133,12 +134,8 @@ export function whole(topic, record, bootstrap, sameKey) {
       {},
       h('span.faint.wide', {}, 'Copy as'),
       button('JSON', 'Copied as JSON', copied),
-      button(
-        'moldau',
-        'Command copied',
-        `moldau consume ${quote(topic)} ${place} -n 1 -b ${bootstrap}`,
-      ),
-      button('kcat', 'Command copied', `kcat -C -b ${bootstrap} -t ${quote(topic)} ${place} -c 1`),
+      button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1)),
+      button('kcat', 'Command copied', kcat('-C', '-t', topic, ...place, '-c', 1)),
       h('span.grow'),
       record.key !== null && h('button.link', { onclick: sameKey }, 'Same key'),
     ),

@@ -1,6 +1,8 @@
 /* Records of a topic: newest first, up to a time, searched, and as they come. */
-import { $, h, icon, wave } from './dom.js';
-import { fmt, quote } from './format.js';
+import { $, h, icon, put, wave } from './dom.js';
+import { fmt } from './format.js';
+import { moldau, quote } from './commands.js';
+import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
 import { get, post } from './api.js';
 import { params, remember } from './address.js';
@@ -9,6 +11,7 @@ import { life } from './life.js';
 import { line, text, whole } from './record.js';
 
 const PAGE = 200;
+const RETRY_MS = 3000;
 const KEPT_MAX = 5000;
 
 export function records(info) {
@@ -21,12 +24,7 @@ export function records(info) {
   let news = null,
     waiting = [],
     isLive = params.get('live') === '1',
-    bootstrap = '127.0.0.1:9092',
     asked = 0;
-  get('/api/summary').then(
-    (it) => (bootstrap = it.bootstrap),
-    () => {},
-  );
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
@@ -68,14 +66,17 @@ export function records(info) {
       follow();
     } catch (fault) {
       if (mine !== asked) return;
-      $('where').setAttribute('aria-invalid', 'true');
+      if (fault.status === 400) $('where').setAttribute('aria-invalid', 'true');
       hint([h('span', { id: 'found', role: 'status' }, fault.message)], true);
     }
   }
 
   /** Goes on where the search before it came to. */
   async function further() {
-    const page = await get(`${path}/records?${query({ next })}`);
+    const page = await get(`${path}/records?${query({ next })}`).catch((fault) =>
+      say(fault.message),
+    );
+    if (!page) return;
     found.push(...page.records);
     next = page.next ?? null;
     told(page);
@@ -83,7 +84,7 @@ export function records(info) {
 
   const hint = (what, isBad) => {
     $('hints').className = isBad ? 'hints bad' : 'hints';
-    $('hints').replaceChildren(...what);
+    put($('hints'), ...what);
   };
 
   function told(page) {
@@ -117,11 +118,13 @@ export function records(info) {
               : 'It can go on further back.',
           act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
         })
-      : state({
-          title: 'No records',
-          text: 'Nothing was written yet, or it was deleted by its age.',
-          commands: [['Write one', `echo hello | moldau produce ${quote(topic)} -b ${bootstrap}`]],
-        });
+      : next !== null
+        ? state({ title: 'No records so far', text: 'There may be older ones.' })
+        : state({
+            title: 'No records',
+            text: 'Nothing was written yet, or it was deleted by its age.',
+            commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
+          });
 
   /** Fields of the records shown, to begin a search with. */
   function fields() {
@@ -183,7 +186,8 @@ export function records(info) {
       remember({ where: $('where').value });
       search();
     };
-    box.replaceChildren(
+    put(
+      box,
       h(
         'header.row',
         {},
@@ -193,7 +197,7 @@ export function records(info) {
         button('Older record', 'down', () => move(1)),
         button('Close', 'close', close),
       ),
-      ...whole(topic, record, bootstrap, sameKey),
+      ...whole(topic, record, sameKey),
     );
   }
 
@@ -208,8 +212,21 @@ export function records(info) {
   function follow() {
     news?.close();
     news = null;
-    if (until !== null) return;
-    news = new EventSource(`${path}/news?${query({})}`);
+    if (until !== null) return answered('news');
+    const mine = new EventSource(`${path}/news?${query({})}`);
+    news = mine;
+    news.onopen = () => answered('news');
+    // What came during a break would be missing, so the list is read anew and not only followed again.
+    news.onerror = () => {
+      mine.close();
+      failed('news');
+      const again = async () => {
+        if (news !== mine) return;
+        await search();
+        setTimeout(again, RETRY_MS);
+      };
+      setTimeout(again, RETRY_MS);
+    };
     news.addEventListener('records', (event) => {
       waiting.unshift(...JSON.parse(event.data).records.reverse());
       if (waiting.length > KEPT_MAX) waiting.length = KEPT_MAX;
@@ -242,7 +259,7 @@ export function records(info) {
     isLive = on;
     remember({ live: on ? '1' : '' });
     $('live').setAttribute('aria-pressed', String(on));
-    $('live').replaceChildren(wave(), 'Live');
+    put($('live'), wave(), 'Live');
     if (on && until !== null) {
       until = null;
       slider.newest();
@@ -285,8 +302,13 @@ export function records(info) {
       title: `Send a record to ${topic}`,
       act: 'Send',
       done,
-      shell: () =>
-        `printf %s ${quote(value.value.replaceAll('\n', ' ') || 'TEXT')} | moldau produce ${quote(topic)}${keyText() ? ` -k ${quote(keyText())}` : ''}`,
+      shell: () => {
+        const options = [
+          ...(keyText() ? ['-k', keyText()] : []),
+          ...pairs().flatMap((each) => ['-H', each]),
+        ];
+        return `printf %s ${quote(value.value)} | ${moldau('produce', topic, '--whole', ...options)}`;
+      },
       fields: [
         ['Key', key],
         ['Value', value],
@@ -320,7 +342,7 @@ export function records(info) {
   $('live').onclick = () => setLive(!isLive);
   $('send').onclick = send;
   $('live').setAttribute('aria-pressed', String(isLive));
-  $('live').replaceChildren(wave(), 'Live');
+  put($('live'), wave(), 'Live');
   search();
   if (params.get('send')) send();
 

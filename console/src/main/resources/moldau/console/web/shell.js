@@ -1,5 +1,5 @@
 /* What surrounds every page: navigation, the cluster's name, keys that work everywhere. */
-import { $, h, icon, mark } from './dom.js';
+import { $, h, icon, mark, put } from './dom.js';
 import { fmt } from './format.js';
 import { post, watch } from './api.js';
 import { copy, say } from './talk.js';
@@ -66,37 +66,35 @@ export function frame(current, told = () => {}) {
       ),
     ),
   );
-  watch(
-    '/api/summary',
-    2000,
-    (summary) => {
-      for (const each of names) {
-        each.textContent = summary.cluster.slice(0, 8);
-        each.title = `Cluster ${summary.cluster}`;
-      }
-      address.onclick = () => copy(summary.bootstrap);
-      address.replaceChildren(h('span.mono', {}, summary.bootstrap), icon('copy'));
-      if (summary.user && who.hidden) {
-        who.hidden = false;
-        who.append(
-          h('span.cut', { title: summary.user }, `You are ${summary.user}`),
-          h('button.btn.bare.tiny', { onclick: leave }, 'Log out'),
-        );
-      }
-      $('n-topics').textContent = fmt.int(summary.topics);
-      $('n-cluster').textContent = fmt.int(summary.brokers);
-      const late = summary.behind.filter((g) => g.behindMs > LATE_MS).length;
-      $('n-groups').textContent = late ? `${late} behind` : fmt.int(summary.groups);
-      $('n-groups').classList.toggle('warn', late > 0);
-      if (summary.pages.length && !$('more-pages').firstChild)
-        $('more-pages').append(
-          h('div.sep'),
-          ...summary.pages.map((id) => link([id, id[0].toUpperCase() + id.slice(1)])),
-        );
-      told(summary, null);
-    },
-    (fault) => told(null, fault),
-  );
+  watch('/api/summary', 2000, (summary) => {
+    for (const each of names) {
+      each.textContent = summary.cluster.slice(0, 8);
+      each.title = `Cluster ${summary.cluster}`;
+    }
+    address.onclick = () => copy(summary.bootstrap);
+    put(address, h('span.mono', {}, summary.bootstrap), icon('copy'));
+    if (summary.user && who.hidden) {
+      who.hidden = false;
+      who.append(
+        h('span.cut', { title: summary.user }, `You are ${summary.user}`),
+        h('button.btn.bare.tiny', { onclick: leave }, 'Log out'),
+      );
+    }
+    $('n-topics').textContent = fmt.int(summary.topics);
+    $('n-cluster').textContent = summary.down.length
+      ? `${summary.down.length} down`
+      : fmt.int(summary.brokers);
+    $('n-cluster').classList.toggle('warn', summary.down.length > 0);
+    const late = summary.behind.filter((g) => g.behindMs > LATE_MS).length;
+    $('n-groups').textContent = late ? `${late} behind` : fmt.int(summary.groups);
+    $('n-groups').classList.toggle('warn', late > 0);
+    if (summary.pages.length && !$('more-pages').firstChild)
+      $('more-pages').append(
+        h('div.sep'),
+        ...summary.pages.map((id) => link([id, id[0].toUpperCase() + id.slice(1)])),
+      );
+    told(summary);
+  });
 }
 
 let lead = 0;

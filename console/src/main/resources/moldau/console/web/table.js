@@ -1,4 +1,4 @@
-import { h, make, root } from './dom.js';
+import { h, make, put, root } from './dom.js';
 
 /** Any number of rows, forty in the page: only what can be seen exists. */
 export function virtual(box, { count, row, head, draw, label }) {
@@ -6,7 +6,7 @@ export function virtual(box, { count, row, head, draw, label }) {
     top = 32;
   head.setAttribute('role', 'row');
   for (const cell of head.children) cell.setAttribute('role', 'columnheader');
-  box.replaceChildren(head, space);
+  put(box, head, space);
   box.classList.add('virtual');
   make(box, { role: 'grid', tabindex: 0, 'aria-label': label }, []);
   let total = count,
@@ -18,7 +18,7 @@ export function virtual(box, { count, row, head, draw, label }) {
     const from = Math.max(0, Math.floor(box.scrollTop / high) - 8),
       to = Math.min(total, Math.ceil((box.scrollTop + box.clientHeight) / high) + 8);
     if (force) {
-      space.replaceChildren();
+      put(space);
       shown.clear();
     }
     for (const [i, node] of shown)

@@ -1,4 +1,4 @@
-import { h, icon } from './dom.js';
+import { h, icon, put } from './dom.js';
 
 let toastTimer;
 export function say(text) {
@@ -76,7 +76,7 @@ export function form({ title, fields, shell, act, done }) {
       if (text !== null) fine = false;
     });
     go.disabled = !fine;
-    live.replaceChildren(command('', shell()));
+    put(live, command('', shell()));
     return fine;
   };
   box.addEventListener('input', check);

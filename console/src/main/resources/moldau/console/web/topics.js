@@ -1,9 +1,10 @@
-import { $, h, icon } from './dom.js';
-import { fmt, name, quote } from './format.js';
+import { $, h, icon, put } from './dom.js';
+import { fmt, name } from './format.js';
 import { spark } from './charts.js';
 import { bones, virtual } from './table.js';
 import { LATE_MS, frame } from './shell.js';
 import { post, watch } from './api.js';
+import { moldau, script } from './commands.js';
 import { params, remember } from './address.js';
 import { copy, form, say, state } from './talk.js';
 
@@ -20,6 +21,7 @@ const COLUMNS = [
 ];
 
 let topics = [],
+  quiet = [],
   shown = [],
   at = 0,
   hasMoved = false,
@@ -51,7 +53,8 @@ function sortBy(key) {
 }
 
 function heads() {
-  $('th').replaceChildren(
+  put(
+    $('th'),
     ...COLUMNS.map(([key, label, more]) => {
       const isWide = key !== 'name' && key !== 'behindMs';
       const sorted = key !== null && key === by ? (isDown ? 'descending' : 'ascending') : null;
@@ -93,8 +96,8 @@ function row(i) {
       h('a', { href: page(t), tabindex: -1 }, name(t.name, 12)),
       h('div.thin.faint.under-name', {}, `${fmt.rate(t.rate)} /s · ${fmt.bytes(t.bytes)}`),
     ),
-    h(`span.num.wide${t.rate ? '' : '.faint'}`, {}, fmt.rate(t.rate)),
-    h('span.wide.roomy', {}, spark(t.trend ?? [0, 0])),
+    h(`span.num.wide${t.rate > 0 ? '' : '.faint'}`, {}, fmt.rate(t.rate)),
+    h('span.wide.roomy', {}, spark(t.trend ?? quiet)),
     h(`span.num.wide${t.bytes ? '' : '.faint'}`, {}, fmt.bytes(t.bytes)),
     h('span.num.wide.roomy', {}, fmt.int(t.parts)),
     h('span.wide.roomy', {}, kept(t)),
@@ -268,8 +271,16 @@ function create() {
   };
   const shell = () => {
     const config = Object.entries(settings()).map(([key, value]) => `${key}=${value}`);
-    const replicas = copies.value === '-1' ? '' : ` -r ${copies.value}`;
-    return `moldau topic create ${quote(text() || 'NAME')} -p ${split.firstChild.value}${replicas} -c ${config}`;
+    const replicas = copies.value === '-1' ? [] : ['-r', copies.value];
+    return moldau(
+      'topic create',
+      text() || 'NAME',
+      '-p',
+      split.firstChild.value,
+      ...replicas,
+      '-c',
+      ...config,
+    );
   };
   const done = async () => {
     const body = {
@@ -305,6 +316,7 @@ function create() {
 }
 
 function draw(found) {
+  quiet = found.quiet;
   topics = found.topics.filter((t) => !t.internal || params.get('all'));
   $('main').removeAttribute('aria-busy');
   $('empty')?.remove();
@@ -318,11 +330,8 @@ function draw(found) {
           title: 'No topics yet',
           text: 'A topic is a named log of records. Create one here or from a terminal.',
           commands: [
-            ['From a terminal', 'moldau topic create clicks -p 6'],
-            [
-              'Kafka’s own tool',
-              'kafka-topics.sh --create --topic clicks --bootstrap-server 127.0.0.1:9092',
-            ],
+            ['From a terminal', moldau('topic create', 'clicks', '-p', 6)],
+            ['Kafka’s own tool', script('kafka-topics.sh', '--create', '--topic', 'clicks')],
           ],
         }),
       ),
@@ -330,14 +339,10 @@ function draw(found) {
     return;
   }
   if (!list) {
-    $('rows').replaceChildren($('th'));
+    put($('rows'), $('th'));
     list = virtual($('rows'), { count: 0, row: 36, head: $('th'), draw: row, label: 'Topics' });
   }
   filter();
-}
-
-function lost(fault) {
-  $('count').textContent = `${fault.message}; trying again`;
 }
 
 $('q').value = params.get('q') ?? '';
@@ -350,7 +355,7 @@ $('create').onclick = create;
 heads();
 $('main').setAttribute('aria-busy', 'true');
 $('rows').append(...bones(12, 8).map((r) => (r.classList.add('topics-cols'), r)));
-const refresh = watch('/api/topics', 3000, draw, lost);
+const refresh = watch('/api/topics', 3000, draw);
 if (params.get('new')) create();
 
 addEventListener('keydown', (e) => {
@@ -363,7 +368,8 @@ addEventListener('keydown', (e) => {
     list.reach(at);
     list.update(shown.length);
   }
-  if (e.key === 'Enter' && hasMoved && e.target === $('rows')) location.href = page(shown[at]);
+  if (e.key === 'Enter' && hasMoved && shown[at] && !e.target.closest('a, button'))
+    location.href = page(shown[at]);
   if (e.key === 'x' && hasMoved) {
     const t = shown[at].name;
     if (!chosen.delete(t)) chosen.add(t);

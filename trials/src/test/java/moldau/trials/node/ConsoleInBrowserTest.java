@@ -41,6 +41,15 @@ class ConsoleInBrowserTest {
         }
     }
 
+    @Test
+    void noPageSaysWhatIsNotSo() throws Exception {
+        String address = "http://127.0.0.1:" + FreePort.next();
+        try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address)) {
+            fill(node.bootstrap());
+            Browser.walk(home, "truth.mjs", address, "hostile", "readers", node.bootstrap(), "" + node.process().pid());
+        }
+    }
+
     private static List<String> topics(String brokers) {
         try (var admin = Admin.open(Map.of("bootstrap.servers", brokers))) {
             return admin.topics().stream().filter(each -> !each.isInternal()).map(each -> each.name()).toList();

@@ -18,6 +18,7 @@ public final class RunningNode implements AutoCloseable {
     static final String CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
 
     private final Map<String, String> settings;
+    private String cluster = CLUSTER;
     private OsWorld world;
     private Node node;
 
@@ -41,6 +42,13 @@ public final class RunningNode implements AutoCloseable {
     /// @param settings all that it is told
     public static RunningNode of(Map<String, String> settings) {
         return new RunningNode(new HashMap<>(settings)).start();
+    }
+
+    /// As above, of a cluster that is there already.
+    public static RunningNode of(Map<String, String> settings, String clusterId) {
+        var node = new RunningNode(new HashMap<>(settings));
+        node.cluster = clusterId;
+        return node.start();
     }
 
     /// @param voters `controller.quorum.voters`
@@ -74,7 +82,7 @@ public final class RunningNode implements AutoCloseable {
         var dir = new LogDir(read.metadataLogDir());
         var directories = new Directories(world, List.of(dir), dir);
         if (!directories.isUnformatted()) return;
-        new Format(world, new Format.Wish(CLUSTER, read.nodeId(), read.isController(),
+        new Format(world, new Format.Wish(cluster, read.nodeId(), read.isController(),
                 read.voters().isEmpty() ? Format.Quorum.None.ELSEWHERE : Format.Quorum.None.FIXED,
                 Bootstrap.atFormat(Features.METADATA_LATEST), false)).run(directories);
     }

@@ -29,7 +29,7 @@ public final class LoneNode implements AutoCloseable {
     }
 
     /// Where its controller listens.
-    String controller() {
+    public String controller() {
         return address(true);
     }
 

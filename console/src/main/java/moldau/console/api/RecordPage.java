@@ -1,0 +1,73 @@
+package moldau.console.api;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import moldau.client.TopicPartition;
+
+/// The newest of the records that a search has found, as many as one answer holds by count and by size. Of the
+/// others it only knows where they are.
+final class RecordPage {
+    /// Characters of JSON.
+    static final int SIZE_MAX = 4 << 20;
+
+    /// Where a record stands among the others.
+    record Rank(long timestampMs, long offset, TopicPartition partition) {}
+
+    private static final Comparator<Rank> NEWEST = Comparator.comparingLong(Rank::timestampMs)
+            .thenComparingLong(Rank::offset).thenComparing(Rank::partition).reversed();
+
+    private final int countMax;
+    private final TreeMap<Rank, String> shown = new TreeMap<>(NEWEST);
+    private final Map<TopicPartition, Long> leftOver = new HashMap<>();
+    /// The newest record that found no room; null until there is one.
+    private Rank newestLeft;
+    private long size;
+
+    RecordPage(int countMax) {
+        this.countMax = countMax;
+    }
+
+    boolean hasRoomFor(Rank rank) {
+        if (newestLeft != null && NEWEST.compare(rank, newestLeft) >= 0) return false;
+        return shown.size() < countMax || NEWEST.compare(rank, shown.lastKey()) < 0;
+    }
+
+    /// @param json asked only if the record has room
+    void offer(Rank rank, Supplier<String> json) {
+        if (!hasRoomFor(rank)) {
+            leave(rank);
+            return;
+        }
+        String text = json.get();
+        shown.put(rank, text);
+        size += text.length();
+        while (shown.size() > countMax || size > SIZE_MAX && shown.size() > 1) {
+            Map.Entry<Rank, String> last = shown.pollLastEntry();
+            size -= last.getValue().length();
+            leave(last.getKey());
+        }
+    }
+
+    private void leave(Rank rank) {
+        leftOver.merge(rank.partition, rank.offset + 1, Math::max);
+        if (newestLeft == null || NEWEST.compare(rank, newestLeft) < 0) newestLeft = rank;
+    }
+
+    void dropBefore(TopicPartition partition, long offset) {
+        shown.keySet().removeIf(each -> each.partition.equals(partition) && each.offset < offset);
+        size = shown.values().stream().mapToLong(String::length).sum();
+    }
+
+    List<String> records() {
+        return List.copyOf(shown.values());
+    }
+
+    /// The offset behind the last record that found no room, by partition.
+    Map<TopicPartition, Long> leftOver() {
+        return leftOver;
+    }
+}

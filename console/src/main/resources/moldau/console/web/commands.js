@@ -1,0 +1,30 @@
+/* Commands that a page offers to copy. Each word is quoted, and they reach this node the way it was started. */
+import { get } from './api.js';
+
+const here = await get('/api/here').catch(() => ({ command: 'moldau' }));
+const USUAL = ['127.0.0.1:9092', 'localhost:9092'];
+
+/** A word for the shell, quoted only when it has to be. */
+export const quote = (text) =>
+  /^[\w.\/:@,=+-]+$/.test(text) ? text : `'${String(text).replaceAll("'", "'\\''")}'`;
+const line = (words) => words.map(quote).join(' ');
+const address = () => here.bootstrap ?? 'HOST:PORT';
+
+/** moldau('topic create', name, '-p', 6) */
+export function moldau(verb, name, ...options) {
+  const to = USUAL.includes(here.bootstrap) ? [] : ['-b', address()];
+  // A name may begin with a dash, and is no option for that.
+  const rest = name.startsWith('-') ? [...options, ...to, '--', name] : [name, ...options, ...to];
+  return line([here.command, ...verb.split(' '), ...rest]);
+}
+
+/** One of Kafka's scripts, which lie in bin/ beside the command. */
+export const script = (name, ...words) =>
+  line([
+    here.command.includes('/') ? here.command.replace(/[^/]*$/, `bin/${name}`) : name,
+    ...words,
+    '--bootstrap-server',
+    address(),
+  ]);
+
+export const kcat = (...words) => line(['kcat', '-b', address(), ...words]);

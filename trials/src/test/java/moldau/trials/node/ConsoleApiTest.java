@@ -1,0 +1,143 @@
+package moldau.trials.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.console.Console;
+import moldau.console.api.Apis;
+import moldau.console.api.Cluster;
+import moldau.console.api.Pulse;
+import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.Member;
+import moldau.trials.nodes.RunningNode;
+import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What the console's pages are told.
+class ConsoleApiTest {
+    @TempDir
+    static Path home;
+    private static LoneNode node;
+    private static Cluster cluster;
+    private static Console console;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = new LoneNode(home, Map.of("broker.session.timeout.ms", "20000"));
+        cluster = new Cluster(node.address());
+        console = Console.start("127.0.0.1", FreePort.next(), false,
+                Apis.of(cluster, "test", List.of(), new Pulse(null, 1)));
+    }
+
+    @AfterAll
+    static void stop() {
+        console.close();
+        cluster.close();
+        node.close();
+    }
+
+    @Test
+    void pagesShowEachRecordOnceAndTheNewestFirst() throws IOException {
+        long first = write("uneven", 1_000, 10);
+
+        List<List<Long>> pages = pages("uneven", 70);
+
+        assertEquals(70, pages.getFirst().size());
+        assertEquals(newestFirst(first, 1_000), pages.stream().flatMap(List::stream).toList());
+    }
+
+    @Test
+    void aPageOfLargeRecordsIsShorterAndLosesNone() throws IOException {
+        long first = write("large", 150, 100_000);
+
+        List<List<Long>> pages = pages("large", 1_000);
+
+        assertTrue(pages.size() >= 3, pages.size() + " pages");
+        assertEquals(newestFirst(first, 150), pages.stream().flatMap(List::stream).toList());
+    }
+
+    @Test
+    void aBrokerThatIsGoneIsCountedAndNamed() throws IOException {
+        try (var _ = RunningNode.of(Map.of("node.id", "2", "process.roles", "broker",
+                "listeners", "PLAINTEXT://127.0.0.1:0", "controller.listener.names", "CONTROLLER",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "controller.quorum.bootstrap.servers", node.controller(), "log.dirs", home + "/second"),
+                get("/api/summary").get("cluster").asText())) {
+            assertEquals("[]", summaryWith(2).get("down").toString());
+        }
+
+        JsonNode summary = summaryWith(1);
+        assertEquals("[2]", summary.get("down").toString());
+        assertEquals(2, summary.get("brokersInAll").asInt());
+        assertEquals(List.of("true", "false"), get("/api/cluster").get("nodes").findValuesAsText("up"));
+    }
+
+    private static JsonNode summaryWith(int brokers) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        for (Object last = null; ; Member.pause()) {
+            assertTrue(System.nanoTime() < deadline, "not " + brokers + " brokers: " + last);
+            try {
+                JsonNode summary = get("/api/summary");
+                if (summary.get("brokers").asInt() == brokers) return summary;
+                last = summary;
+            } catch (IOException whileItLeaves) {
+                last = whileItLeaves;
+            }
+        }
+    }
+
+    /// A millisecond apart, most of them to the first of three partitions.
+    ///
+    /// @return the time of the first
+    private static long write(String topic, int count, int bytes) {
+        long first = System.currentTimeMillis();
+        var settings = Map.of("bootstrap.servers", node.address());
+        try (var admin = Admin.open(settings); var producer = Producer.open(settings)) {
+            admin.createTopic(new Admin.NewTopic(topic, 3, (short) 1, Map.of()), false);
+            for (int i = 0; i < count; i++) {
+                int partition = i % 10 == 0 ? 1 : i < 30 ? 2 : 0;
+                producer.send(new Event(topic, partition, first + i, null, "x".repeat(bytes).getBytes(), List.of()));
+            }
+            producer.flush();
+        }
+        return first;
+    }
+
+    private static List<Long> newestFirst(long first, int count) {
+        return LongStream.range(first, first + count).boxed().toList().reversed();
+    }
+
+    /// The times of the records on each page.
+    private static List<List<Long>> pages(String topic, int count) throws IOException {
+        var pages = new ArrayList<List<Long>>();
+        String next = "";
+        do {
+            JsonNode page = get("/api/topics/" + topic + "/records?count=" + count + "&next=" + next);
+            pages.add(page.get("records").findValues("at").stream().map(JsonNode::asLong).toList());
+            next = page.path("next").asText("");
+        } while (!next.isEmpty());
+        return pages;
+    }
+
+    private static JsonNode get(String path) throws IOException {
+        try (var in = URI.create(console.address()).resolve(path).toURL().openStream()) {
+            return new ObjectMapper().readTree(in);
+        }
+    }
+}
