@@ -75,7 +75,7 @@ public final class Producer implements AutoCloseable {
         }
         RuntimeException why;
         try {
-            if (engine.append(turn, event, receipt)) return;
+            if (engine.append(turn, event, receipt, 0)) return;
             why = new Unreachable(engine.noRoom());
         } catch (Refused | Unreachable e) {
             why = e;

@@ -211,23 +211,22 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         ProducerRecord<K, V> sent = interceptors == null ? record : interceptors.sending(record);
         Headers headers = sent.headers();
         String topic = sent.topic();
-        var pending = new Pending(topic, sent.partition() == null ? ANY : sent.partition(), callback, interceptors,
-                headers);
+        int partition = sent.partition() == null ? ANY : sent.partition();
+        var pending = new Pending(topic, partition, callback, interceptors, headers);
         long turn = NOT_ADMITTED;
         try {
             turn = engine.admit();
-            // A serializer that listens for the cluster has heard of it before its first record.
-            if (!listeners.isEmpty()) engine.topics().await(topic, ANY);
+            // First, so that a record that fails here is untouched and can be sent again, and so that a serializer
+            // that listens for the cluster has heard of it.
+            long waitedMs = engine.awaitTopic(topic, partition);
             byte[] key = bytes(keySerializer, topic, headers, sent.key(), "key");
             byte[] value = bytes(valueSerializer, topic, headers, sent.value(), "value");
-            int partition = sent.partition() != null ? sent.partition()
-                    : partitioner != null ? partition(sent, key, value) : ANY;
+            if (partition == ANY && partitioner != null) partition = partition(sent, key, value);
             if (headers instanceof RecordHeaders closing) closing.setReadOnly();
             pending.sized(key == null ? -1 : key.length, value == null ? -1 : value.length);
             long timestampMs = sent.timestamp() == null ? Event.NOW : sent.timestamp();
-            if (!engine.append(turn, new Event(topic, partition, timestampMs, key, value, wire(headers)), pending)) {
-                throw new BufferExhaustedException(engine.noRoom());
-            }
+            var event = new Event(topic, partition, timestampMs, key, value, wire(headers));
+            if (!engine.append(turn, event, pending, waitedMs)) throw new BufferExhaustedException(engine.noRoom());
         } catch (Refused | Unreachable e) {
             notSent(turn, pending, engine.isClosed()
                     ? new KafkaException(e.getMessage(), e) : ProducerFailures.ofLookup(e));

@@ -173,7 +173,10 @@ class ProducerFaultsTest {
     void aProducerThatMayNotBlockClosesAllTheSame() {
         for (int i = 0; i < 5; i++) {
             var producer = producer("max.block.ms", 0);
-            assertInstanceOf(TimeoutException.class, failure(producer.send(record("nowhere", "x"))));
+            var record = record("nowhere", "x");
+            assertInstanceOf(TimeoutException.class, failure(producer.send(record)));
+            // It is as it was, for another try.
+            record.headers().add("tries", new byte[] {2});
             producer.close();
             assertEquals(Map.of(), producer.metrics());
         }

@@ -129,15 +129,27 @@ public final class ProducerEngine {
         }
     }
 
+    /// Waits until a topic is known, for a face that wants that before it has a record's bytes.
+    ///
+    /// @param partition that it must have; below 0 for any
+    /// @return for how many milliseconds
+    public long awaitTopic(String topic, int partition) {
+        if (topics.known(topic, partition) != null) return 0;
+        long beganMs = links.nowMs();
+        topics.await(topic, partition);
+        return links.nowMs() - beganMs;
+    }
+
     /// Copies a record into a batch; then `receipt` will hear of it, and otherwise not. Blocks up to `max.block.ms` in
     /// all, for what must be known of the topic and while `buffer.memory` is full.
     ///
+    /// @param waitedMs of that time, before
     /// @return false if there was no room in time: see [#noRoom]
     /// @throws RuntimeException [Refused], [Unreachable] or [TransactionFailure]
-    public boolean append(long turn, Event event, Receipt receipt) {
+    public boolean append(long turn, Event event, Receipt receipt, long waitedMs) {
         long size = BatchBuilder.sizeMaxOf(event.key(), event.value(), event.headers());
         checkSize(event.topic(), size);
-        long leftMs = limits.blockMs();
+        long leftMs = limits.blockMs() - waitedMs;
         Leaders.Topic topic = topics.known(event.topic(), event.partition());
         if (topic == null) {
             long beganMs = links.nowMs();
