@@ -104,7 +104,8 @@ public final class TransactionStates {
         var answer = untilReady(() -> ((DescribeProducersResponse) links.await(
                         links.ask(links.broker(broker == LEADER ? leader(partition) : broker), request)))
                         .topics().getFirst().partitions().getFirst(),
-                DescribeProducersResponse.Partition::errorCode);
+                // A broker that was chosen and has no copy will not get one by waiting.
+                each -> broker == LEADER ? each.errorCode() : Errors.NONE);
         Refused.check(answer.errorCode(), partition.toString(), answer.errorMessage());
         return answer.activeProducers();
     }

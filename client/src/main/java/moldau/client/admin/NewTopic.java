@@ -76,7 +76,8 @@ public class NewTopic {
 
     @Override
     public String toString() {
-        return "(name=" + name + ", numPartitions=" + numPartitions + ", replicationFactor=" + replicationFactor
+        return "(name=" + name + ", numPartitions=" + (numPartitions < 0 ? "default" : numPartitions)
+                + ", replicationFactor=" + (replicationFactor < 0 ? "default" : replicationFactor)
                 + ", replicasAssignments=" + replicasAssignments + ", configs=" + configs + ")";
     }
 }

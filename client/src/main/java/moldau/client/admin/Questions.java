@@ -159,6 +159,7 @@ final class Questions {
 
     private static boolean passes(RuntimeException failure, AbstractOptions<?> options) {
         if (!(failure instanceof Refused refused)) return !((Unreachable) failure).isInterruption();
+        if (options instanceof DescribeProducersOptions it && it.brokerId().isPresent()) return false;
         return refused.code() != Errors.THROTTLING_QUOTA_EXCEEDED
                 ? PASSING.contains(refused.code()) : switch (options) {
             case CreateTopicsOptions it -> it.shouldRetryOnQuotaViolation();
