@@ -26,6 +26,9 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.StreamsConfig;
+import moldau.streams.Topology;
+import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
@@ -76,6 +79,7 @@ public class TopologyTestDriver implements Closeable {
     private final Written written = new Written();
     private final SubTopology sub;
     private final Set<String> globalTopics;
+    private final InstanceMetrics metrics;
     private final StreamTask globals;
     private final StreamTask task;
     private final File directory;
@@ -113,10 +117,11 @@ public class TopologyTestDriver implements Closeable {
         SubTopology global = plan.globals();
         globalTopics = global.sourceTopics();
         Cache cache = new Cache(streamsConfig.cacheBytes());
+        metrics = InstanceMetrics.unreported(streamsConfig.originals());
         globals = started(new TaskId(-1, -1), global,
-                new Surroundings(streamsConfig, written, cache, directory, Map.of()));
+                new Surroundings(streamsConfig, written, cache, directory, Map.of(), metrics));
         task = started(new TaskId(0, 0), sub, new Surroundings(
-                streamsConfig, written, cache, directory, globals.stateStores()));
+                streamsConfig, written, cache, directory, globals.stateStores(), metrics));
     }
 
     private StreamTask started(TaskId id, SubTopology part, Surroundings around) {
@@ -129,9 +134,9 @@ public class TopologyTestDriver implements Closeable {
         return started;
     }
 
-    /// The numbers of the task: how many records were processed and dropped.
+    /// The numbers of the task, its nodes and stores, and the sensors of its processors.
     public Map<MetricName, ? extends Metric> metrics() {
-        return task.meters().metrics();
+        return metrics.metrics();
     }
 
     /// Lets time pass, and calls punctuators that are due by it.

@@ -242,7 +242,7 @@ public class KafkaStreams implements AutoCloseable {
                 + " instance ids. Read metrics(), or name a reporter in metric.reporters.");
     }
 
-    /// Numbers of this instance, its threads and tasks, under Kafka's names. Each is read when it is asked
+    /// Numbers of this instance, its threads, tasks, stores and clients, under Kafka's names. Each is read when it is asked
     /// for its value.
     public Map<MetricName, ? extends Metric> metrics() {
         return engine.metrics();

@@ -11,9 +11,11 @@ import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
+import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StorePosition;
+import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.processor.CommitCallback;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateRestoreCallback;
@@ -43,7 +45,7 @@ public final class MockTask implements StoreContext {
         this.config = new StreamsConfig(all);
         this.taskId = taskId;
         this.stateDir = stateDir;
-        this.metrics = new Meters(taskId);
+        this.metrics = InstanceMetrics.unreported(Map.of());
     }
 
     /// @param setter the method of the mock that gives the value

@@ -5,13 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Assignor;
 import moldau.client.Consumer;
 import moldau.client.Producer;
+import moldau.client.Shape;
 import moldau.client.config.AdminSettings;
+import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.net.Links;
 import moldau.streams.AutoOffsetReset;
 import moldau.streams.KafkaClientSupplier;
@@ -95,13 +100,31 @@ public final class InnerClients {
     /// @param processId of the instance: under exactly-once, it takes its own transactions over
     public TaskProducer producer(String thread, int number, UUID processId) {
         InnerClientSettings.OfClient its = settings.producer(producerId(thread), number, processId);
-        return isPlain(its) ? new PlainTaskProducer(Producer.open(world, its.texts()))
-                : new SuppliedTaskProducer(() -> supplier.getProducer(its.objects()), config.exactlyOnce());
+        if (!isPlain(its)) {
+            return new SuppliedTaskProducer(() -> supplier.getProducer(its.objects()), config.exactlyOnce());
+        }
+        return counted("kafka.producer", its, registry ->
+                new PlainTaskProducer(Producer.open(world, its.texts(), new ProducerMetrics(registry)), registry));
     }
 
     private TaskConsumer plain(InnerClientSettings.OfClient its) {
-        Map<String, String> texts = its.texts();
-        return new PlainTaskConsumer(Consumer.open(world, texts), texts.get("group.id"));
+        String group = its.texts().get("group.id");
+        return counted("kafka.consumer", its, registry -> {
+            ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
+            return new PlainTaskConsumer(
+                    Consumer.open(world, its.texts(), Shape.RECEIVED, List.of(), counters), group, registry, counters);
+        });
+    }
+
+    /// Opens a client with metrics and reporters of its own, as one of Kafka's has.
+    private static <C> C counted(String namespace, InnerClientSettings.OfClient its, Function<ClientRegistry, C> open) {
+        ClientRegistry registry = new ClientRegistry(namespace, its.texts().get("client.id"), its.objects());
+        try {
+            return open.apply(registry);
+        } catch (RuntimeException failure) {
+            registry.close();
+            throw failure;
+        }
     }
 
     private boolean isPlain(InnerClientSettings.OfClient its) {

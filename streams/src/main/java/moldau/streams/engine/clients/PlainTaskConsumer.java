@@ -13,11 +13,14 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.metrics.ClientRegistry;
 
 /// A plain consumer, on the loop of the instance.
 ///
 /// @param group null if it is in none
-record PlainTaskConsumer(Consumer consumer, String group) implements TaskConsumer {
+record PlainTaskConsumer(Consumer consumer, String group, ClientRegistry registry, ConsumerMetrics counters)
+        implements TaskConsumer {
     @Override
     public void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor) {
         consumer.subscribe(inputs.topics(), listener, assignor);
@@ -50,6 +53,7 @@ record PlainTaskConsumer(Consumer consumer, String group) implements TaskConsume
 
     @Override
     public List<PolledRecords> poll(Duration timeout) {
+        counters.polls(System.nanoTime());
         return PolledRecords.of(consumer.poll(timeout));
     }
 
@@ -115,16 +119,20 @@ record PlainTaskConsumer(Consumer consumer, String group) implements TaskConsume
 
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        return Map.of();
+        return registry.view();
     }
 
     @Override
     public void close() {
-        consumer.close();
+        try (registry) {
+            consumer.close();
+        }
     }
 
     @Override
     public void closeInGroup() {
-        consumer.closeInGroup();
+        try (registry) {
+            consumer.closeInGroup();
+        }
     }
 }

@@ -9,9 +9,10 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.metrics.ClientRegistry;
 
 /// A plain producer, on the loop of the instance.
-record PlainTaskProducer(Producer producer) implements TaskProducer {
+record PlainTaskProducer(Producer producer, ClientRegistry registry) implements TaskProducer {
     @Override
     public void send(Event event, Receipt receipt) {
         producer.send(event, receipt);
@@ -45,11 +46,13 @@ record PlainTaskProducer(Producer producer) implements TaskProducer {
 
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        return Map.of();
+        return registry.view();
     }
 
     @Override
     public void close() {
-        producer.close();
+        try (registry) {
+            producer.close();
+        }
     }
 }

@@ -11,6 +11,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreContext;
@@ -46,6 +47,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     private final TreeMap<Slot, HeldUpdate> updates = new TreeMap<>();
     private final Set<Bytes> changed = new LinkedHashSet<>();
     private StoreContext context;
+    private StoreMeters meters = StoreMeters.NONE;
     private long size;
     private boolean isOpen;
 
@@ -64,6 +66,8 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         context = (StoreContext) stateStoreContext;
         keySerde = keySerde != null ? keySerde : (Serde<K>) context.keySerde();
         valueSerde = valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde();
+        meters = context.meters(name);
+        meters.isBuffer();
         context.register(root, this);
         isOpen = true;
     }
@@ -99,6 +103,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         slots.put(slot.key, slot);
         HeldUpdate before = updates.put(slot, update);
         size += size(slot, update) - (before == null ? 0 : size(slot, before));
+        meters.buffered(updates.size(), size);
     }
 
     private static long size(Slot slot, HeldUpdate update) {
@@ -125,6 +130,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         size -= size(slot, updates.remove(slot));
         slots.remove(slot.key);
         assert slots.size() == updates.size() && size >= 0 : name + " has lost count of what it holds";
+        meters.buffered(updates.size(), size);
     }
 
     /// Time of the oldest update; the largest number if there is none.

@@ -21,6 +21,7 @@ import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.AssignmentRules;
+import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyDraft;
@@ -41,6 +42,7 @@ final class Application implements AutoCloseable {
     private final TopologyDraft draft;
     private final StateDirectory directory;
     private final ProgramHooks hooks;
+    private final InstanceMetrics metrics;
     private final InnerClients clients;
     private final OsWorld world;
     private final Admin admin;
@@ -59,7 +61,7 @@ final class Application implements AutoCloseable {
     /// @param endpoint where others may ask for the stores of this instance; empty if nowhere
     /// @param failed is told what ended the thread of global stores
     Application(StreamsConfig config, TopologyDraft draft, StateDirectory directory, String clientId,
-            ProgramHooks hooks, String endpoint, Consumer<Throwable> failed) {
+            ProgramHooks hooks, InstanceMetrics metrics, String endpoint, Consumer<Throwable> failed) {
         this.id = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
         this.clientId = clientId;
         this.endpoint = endpoint;
@@ -68,6 +70,7 @@ final class Application implements AutoCloseable {
         this.draft = draft;
         this.directory = directory;
         this.hooks = hooks;
+        this.metrics = metrics;
         this.lastPlan = plan(List.of());
         this.world = new OsWorld(OsWorld.Options.standard().withName(clientId).withLoops(1).withWorkers(1));
         this.clients = new InnerClients(config, world, hooks.supplier());
@@ -87,6 +90,10 @@ final class Application implements AutoCloseable {
 
     String clientId() {
         return clientId;
+    }
+
+    InstanceMetrics metrics() {
+        return metrics;
     }
 
     ProgramHooks hooks() {

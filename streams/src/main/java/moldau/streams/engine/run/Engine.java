@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import moldau.base.settings.Settings;
@@ -40,6 +43,7 @@ import moldau.streams.StreamsSettings;
 import moldau.streams.ThreadMetadata;
 import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
@@ -67,9 +71,11 @@ public final class Engine {
     private final StateDirectory directory;
     private final String clientId;
     private final Lifecycle lifecycle;
+    private final InstanceMetrics metrics;
+    private final LongAdder failedThreads = new LongAdder();
     private final int threadCount;
     private final NavigableMap<Integer, TaskLoop> threads = new TreeMap<>();
-    private final Map<TaskLoop, ThreadState> states = new HashMap<>();
+    private final Map<TaskLoop, ThreadState> states = new ConcurrentHashMap<>();
     private final Map<Integer, String> members = new TreeMap<>();
     /// Members of the group that an earlier process with this state directory was.
     private final Set<String> formerMembers = new TreeSet<>();
@@ -108,6 +114,13 @@ public final class Engine {
         String given = settings.get(StreamsSettings.CLIENT_ID);
         this.clientId = given.isEmpty() ? id + "-" + UUID.randomUUID() : given;
         this.lifecycle = new Lifecycle("stream-client [" + clientId + "]");
+        this.metrics = new InstanceMetrics(clientId, config.originals());
+        Overview.show(metrics, clientId, id, topology, lifecycle::state, this::aliveThreads, failedThreads);
+    }
+
+    private int aliveThreads() {
+        if (lifecycle.state() == State.CREATED) return threadCount;
+        return (int) states.values().stream().filter(each -> each != ThreadState.PENDING_SHUTDOWN).count();
     }
 
     /// Whether any store is on disk.
@@ -177,7 +190,7 @@ public final class Engine {
         directory.open();
         try {
             served = QueryEndpoint.start(config.settings());
-            application = new Application(config, topology.blueprint(), directory, clientId, hooks,
+            application = new Application(config, topology.blueprint(), directory, clientId, hooks, metrics,
                     served.endpoint(), this::globalsFailed);
         } catch (RuntimeException | Error failure) {
             if (served != null) served.close();
@@ -270,6 +283,11 @@ public final class Engine {
             if (!isEnding) follow();
         }
 
+        @Override
+        public ThreadState stateOf(TaskLoop thread) {
+            return states.getOrDefault(thread, ThreadState.CREATED);
+        }
+
         private void follow() {
             if (!lifecycle.isAlive()) return;
             synchronized (following) {
@@ -300,6 +318,7 @@ public final class Engine {
 
         @Override
         public StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why) {
+            failedThreads.increment();
             return ask(thread.name(), why);
         }
 
@@ -341,6 +360,7 @@ public final class Engine {
             if (served != null) cleanup.run(served::close);
             if (application != null) cleanup.run(application::close);
             cleanup.run(directory::close);
+            cleanup.run(metrics::close);
             cleanup.rethrow();
         } catch (Throwable failure) {
             LOG.error("{} could not let go of everything", clientId, failure);
@@ -440,7 +460,10 @@ public final class Engine {
     }
 
     public Map<MetricName, ? extends Metric> metrics() {
-        return overview == null ? Map.of() : overview.metrics(states(), state());
+        Map<MetricName, Metric> all = new HashMap<>(metrics.metrics());
+        for (TaskLoop each : states.keySet()) each.addClientMetrics(all);
+        if (application != null) all.putAll(application.globals().clientMetrics());
+        return Collections.unmodifiableMap(all);
     }
 
     /// By store and partition.

@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.header.Headers;
 import moldau.streams.engine.clients.PolledRecords;
@@ -48,6 +50,7 @@ final class GlobalStores implements Runnable {
     private volatile Thread thread;
     private volatile Map<String, StateStore> stores = Map.of();
     private volatile boolean isEnding;
+    private volatile TaskConsumer consumer;
     private StreamTask task;
 
     /// @param failed is told what ended the thread, once the stores have been filled
@@ -79,6 +82,11 @@ final class GlobalStores implements Runnable {
         return stores;
     }
 
+    /// What its consumer counts.
+    Map<MetricName, ? extends Metric> clientMetrics() {
+        return consumer == null ? Map.of() : consumer.metrics();
+    }
+
     boolean isOwnThread() {
         return Thread.currentThread() == thread;
     }
@@ -87,6 +95,7 @@ final class GlobalStores implements Runnable {
     public void run() {
         Throwable failure = null;
         try (TaskConsumer reader = application.clients().globalConsumer(application.clientId())) {
+            consumer = reader;
             findInputs();
             if (!isEnding) restore(reader);
             if (!isEnding) follow(reader);
@@ -114,7 +123,7 @@ final class GlobalStores implements Runnable {
     private void open() {
         task = new StreamTask(new TaskId(TopologyPlan.GLOBALS, TopologyPlan.GLOBALS), plan.globals(), inputs.keySet(),
                 new Surroundings(application.config(), NoOutput.OUTPUT, new Cache(0),
-                        application.directory().path().toFile(), Map.of()));
+                        application.directory().path().toFile(), Map.of(), application.metrics()));
         task.open();
         applied.clear();
         inputs.forEach((input, name) -> {
@@ -173,6 +182,7 @@ final class GlobalStores implements Runnable {
 
     private List<PolledRecords> read(TaskConsumer reader) {
         List<PolledRecords> came = reader.poll(POLL);
+        application.metrics().tick(application.world().clock().nowMs());
         long nowMs = application.hooks().wallMs().getAsLong();
         for (PolledRecords each : came) {
             task.add(each.partition(), each.records());

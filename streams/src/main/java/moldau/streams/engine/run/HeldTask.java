@@ -46,6 +46,7 @@ final class HeldTask {
 
     /// Learns how many records fit into a turn, so that the clock is not read for each.
     void tookTurn(int records, long nanos) {
+        task.meters().tookTurn(records, nanos);
         isBusy = records == turnRecords;
         if (nanos > TURN_NANOS) turnRecords = Math.max(1, (int) (records * TURN_NANOS / nanos));
         else if (isBusy) turnRecords = Math.min(TURN_RECORDS_MAX, turnRecords * 2);

@@ -2,7 +2,6 @@ package moldau.streams.engine.run;
 
 import java.util.Map;
 import moldau.client.TopicPartition;
-import moldau.streams.StreamsMetrics;
 import moldau.streams.TaskMetadata;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
@@ -12,7 +11,7 @@ import moldau.streams.processor.TaskId;
 /// @param stores none while it waits to be opened
 /// @param changelogs the partition that restores a store, by store
 record OpenTask(TaskId id, HeldTask.Stage stage, TaskMetadata progress, Map<String, StateStore> stores,
-        Map<String, TopicPartition> changelogs, StreamsMetrics metrics) {
+        Map<String, TopicPartition> changelogs) {
     boolean isRunning() {
         return stage == HeldTask.Stage.RUNNING;
     }

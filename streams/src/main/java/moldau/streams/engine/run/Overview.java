@@ -4,19 +4,23 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.common.Metric;
-import moldau.client.common.MetricName;
+import moldau.client.common.utils.AppInfoParser;
+import moldau.streams.KafkaStreams;
 import moldau.streams.LagInfo;
 import moldau.streams.TaskMetadata;
 import moldau.streams.ThreadMetadata;
+import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.metrics.InstanceMetrics;
 
 /// What an instance tells of its threads and tasks.
 final class Overview {
@@ -79,23 +83,19 @@ final class Overview {
         return lags;
     }
 
-    Map<MetricName, Metric> metrics(Map<TaskLoop, ThreadState> states, Object clientState) {
-        Map<MetricName, Metric> all = new LinkedHashMap<>();
-        Map<String, String> tags = Map.of("client-id", clientId);
-        Gauge.add(all, new MetricName("application-id", "stream-metrics",
-                "The application ID of the Kafka Streams client", tags), application::id);
-        Gauge.add(all, new MetricName("state", "stream-metrics",
-                "The state of the Kafka Streams client", tags), clientState::toString);
-        Gauge.add(all, new MetricName("alive-stream-threads", "stream-metrics",
-                "The current number of alive stream threads that are running or participating in"
-                        + " rebalance", tags), states::size);
-        Map<TaskLoop, ThreadState> then = new HashMap<>(states);
-        then.forEach((thread, state) -> {
-            thread.meters().addTo(all, state::name);
-            for (OpenTask each : thread.shown()) {
-                if (each.metrics() != null) all.putAll(each.metrics().metrics());
-            }
-        });
-        return all;
+    /// Adds the metrics of the instance itself.
+    static void show(InstanceMetrics metrics, String clientId, String applicationId, Topology topology,
+            Supplier<KafkaStreams.State> state, IntSupplier aliveThreads, LongAdder failedThreads) {
+        String description = topology.describe().toString();
+        metrics.group("stream-metrics", "client-id", clientId)
+                .value("version", "The release of Kafka whose library this one stands for.", AppInfoParser::getVersion)
+                .value("commit-id", "What this library was built from.", AppInfoParser::getCommitId)
+                .value("application-id", "The setting application.id.", () -> applicationId)
+                .value("topology-description", "What Topology.describe() says.", () -> description)
+                .value("state", "What the instance is about.", () -> state.get().name())
+                .value("client-state", "The same as a number.", () -> state.get().ordinal())
+                .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id)
+                .value("alive-stream-threads", "Threads that work, or are about to.", aliveThreads::getAsInt)
+                .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);
     }
 }

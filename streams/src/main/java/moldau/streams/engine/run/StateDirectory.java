@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,10 +221,6 @@ final class StateDirectory implements AutoCloseable {
             delete(path.resolve("global"));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
-            Files.deleteIfExists(path.resolve(LOCK));
-            Files.deleteIfExists(path);
-        } catch (DirectoryNotEmptyException _) {
-            LOG.warn("{} stays, for it has files that are not the state of a task", path);
         } catch (IOException failure) {
             throw new StreamsException("The state in " + path + " cannot be deleted: " + failure, failure);
         } finally {

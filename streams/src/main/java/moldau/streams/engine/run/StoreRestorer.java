@@ -17,6 +17,7 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.StandbyUpdateListener;
@@ -38,6 +39,7 @@ final class StoreRestorer implements AutoCloseable {
     private final StateRestoreListener listener;
     private final StandbyUpdateListener standbyListener;
     private final RestoreProgress progress;
+    private final ThreadMeters meters;
     private final Map<TopicPartition, Replay> replays = new TreeMap<>();
     /// The next offset of each changelog, for other threads.
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
@@ -45,7 +47,8 @@ final class StoreRestorer implements AutoCloseable {
     private boolean isCatchingUp;
     private long askAtMs;
 
-    StoreRestorer(Application application, TaskConsumer consumer, String thread) {
+    StoreRestorer(Application application, TaskConsumer consumer, String thread, ThreadMeters meters) {
+        this.meters = meters;
         this.application = application;
         this.consumer = consumer;
         this.listener = application.hooks().restoreListener();
@@ -163,7 +166,10 @@ final class StoreRestorer implements AutoCloseable {
     void step(Duration timeout) {
         if (replays.isEmpty()) return;
         followCommits();
-        for (PolledRecords each : consumer.poll(timeout)) apply(replays.get(each.partition()), each.records());
+        long fromNanos = application.world().clock().nowNanos();
+        List<PolledRecords> came = consumer.poll(timeout);
+        meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);
+        for (PolledRecords each : came) apply(replays.get(each.partition()), each.records());
         for (Replay each : replays.values()) {
             if (each.isStandby && !each.isSource) continue;
             // Gaps at the end, such as markers of transactions, are passed over without records.

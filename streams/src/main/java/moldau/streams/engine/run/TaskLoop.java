@@ -14,6 +14,8 @@ import moldau.base.settings.Settings;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.common.Metric;
+import moldau.client.common.MetricName;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -23,6 +25,7 @@ import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadAssignment;
+import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
@@ -92,7 +95,7 @@ final class TaskLoop implements Runnable {
         this.clock = application.world().clock();
         this.programClock = application.hooks().wallMs();
         this.commitMs = application.config().commitIntervalMs();
-        this.meters = new ThreadMeters(name, clock.wallMs());
+        this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
         this.member = new StreamsMember(application, () -> tasks.offsetSums());
     }
@@ -125,6 +128,7 @@ final class TaskLoop implements Runnable {
             if (response != null && !isReplaced) watch.shutDown();
             close(response == null);
         } finally {
+            meters.close();
             watch.ended(this, isReplaced);
             ended.countDown();
         }
@@ -136,9 +140,10 @@ final class TaskLoop implements Runnable {
         consumer = clients.consumer(name, number);
         sender = new RecordSender(clients.producer(name, number, application.directory().processId()),
                 config.productionExceptionHandler(), config.exactlyOnce());
-        restorer = new StoreRestorer(application, clients.restoreConsumer(name), name);
+        restorer = new StoreRestorer(application, clients.restoreConsumer(name), name, meters);
         tasks = new Tasks(application, consumer, sender, restorer, new Surroundings(
-                config, null, cache, application.directory().path().toFile(), application.globals().stores()));
+                config, null, cache, application.directory().path().toFile(), application.globals().stores(),
+                application.metrics()), meters);
         committer = new TaskCommitter(consumer, sender, config.exactlyOnce());
         purger = new RepartitionPurger(application);
         consumer.subscribe(application.inputs(), new Rebalances(), member);
@@ -266,8 +271,10 @@ final class TaskLoop implements Runnable {
     }
 
     private void receive(Duration timeout) {
-        meters.polls.increment();
+        long fromNanos = clock.nowNanos();
         List<PolledRecords> came = consumer.poll(sendInTime(timeout));
+        long pollNanos = clock.nowNanos() - fromNanos;
+        application.metrics().tick(clock.nowMs());
         cameCount = 0;
         for (PolledRecords each : came) {
             HeldTask reader = tasks.reader(each.partition());
@@ -280,6 +287,7 @@ final class TaskLoop implements Runnable {
             reader.progress.received(each.partition(), each.records().getLast().offset());
             reader.task.add(each.partition(), each.records());
         }
+        meters.polled(cameCount, pollNanos);
         if (!callbacks.hasFailed()) return;
         Cleanup failed = callbacks;
         callbacks = new Cleanup();
@@ -359,10 +367,15 @@ final class TaskLoop implements Runnable {
         long fromNanos = clock.nowNanos();
         int count = 0;
         while (count < held.turnRecords && task.process(nowMs)) count++;
-        held.tookTurn(count, clock.nowNanos() - fromNanos);
+        long doneNanos = clock.nowNanos();
+        held.tookTurn(count, doneNanos - fromNanos);
         held.progress.idle(count == 0, nowMs);
-        meters.records.add(count);
-        task.punctuate(nowMs);
+        meters.processed(count, doneNanos - fromNanos);
+        if (task.punctuate(nowMs)) {
+            long nanos = clock.nowNanos() - doneNanos;
+            meters.punctuated(nanos);
+            task.meters().punctuated(nanos);
+        }
         return held.isBusy;
     }
 
@@ -393,8 +406,7 @@ final class TaskLoop implements Runnable {
         Map<TopicPartition, OffsetAndMetadata> done = committer.commit(tasks.all(), deleted);
         if (done == null) return false;
         if (done.isEmpty()) return true;
-        meters.commits.increment();
-        meters.commitNanos.add(clock.nowNanos() - fromNanos);
+        meters.committed(clock.nowNanos() - fromNanos);
         done.forEach((input, next) -> tasks.reader(input).progress.committed(input, next.offset()));
         purger.committed(done);
         return true;
@@ -438,8 +450,11 @@ final class TaskLoop implements Runnable {
         return restorer == null ? Map.of() : restorer.applied();
     }
 
-    ThreadMeters meters() {
-        return meters;
+    /// Adds what its clients count.
+    void addClientMetrics(Map<MetricName, Metric> all) {
+        if (consumer != null) all.putAll(consumer.metrics());
+        if (restorer != null) all.putAll(restorer.metrics());
+        if (sender != null) all.putAll(sender.metrics());
     }
 
     Cache cache() {

@@ -13,6 +13,7 @@ import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadSubscription;
+import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.run.HeldTask.Stage;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
@@ -38,6 +39,7 @@ final class Tasks {
     private final StoreRestorer restorer;
     private final InputStart inputStart;
     private final Surroundings around;
+    private final ThreadMeters meters;
     private final Map<TaskId, HeldTask> held = new TreeMap<>();
     private final Map<TopicPartition, HeldTask> readers = new HashMap<>();
     /// What the thread is to have, with the inputs.
@@ -49,13 +51,14 @@ final class Tasks {
 
     /// @param around what the tasks of the thread have in common; each gets an output of its own
     Tasks(Application application, TaskConsumer consumer, RecordSender sender, StoreRestorer restorer,
-            Surroundings around) {
+            Surroundings around, ThreadMeters meters) {
         this.application = application;
         this.consumer = consumer;
         this.sender = sender;
         this.restorer = restorer;
         this.inputStart = new InputStart(application, consumer);
         this.around = around;
+        this.meters = meters;
     }
 
     Collection<HeldTask> all() {
@@ -156,6 +159,7 @@ final class Tasks {
             application.directory().unlock(id, this);
             throw failure;
         }
+        meters.taskCreated();
         held.put(id, new HeldTask(id, task, stage));
         application.idleState().taken(id);
     }
@@ -228,6 +232,7 @@ final class Tasks {
         // The stores of a task that does not run have what their changelogs say.
         boolean isClean = isCommitted || !task.isRunning();
         held.remove(task.id);
+        meters.taskClosed();
         show();
         readers.values().removeIf(each -> each == task);
         Cleanup cleanup = new Cleanup();
@@ -275,12 +280,11 @@ final class Tasks {
         for (HeldTask each : held.values()) {
             Map<String, TopicPartition> changelogs = new HashMap<>();
             each.task.changelogs().forEach(log -> changelogs.put(log.store(), log.changelog()));
-            all.add(new OpenTask(each.id, each.stage, each.progress, each.task.stateStores(), changelogs,
-                    each.task.meters()));
+            all.add(new OpenTask(each.id, each.stage, each.progress, each.task.stateStores(), changelogs));
         }
         active.forEach((id, inputs) -> {
             if (held.containsKey(id)) return;
-            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of(), null));
+            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of()));
         });
         shown = List.copyOf(all);
     }

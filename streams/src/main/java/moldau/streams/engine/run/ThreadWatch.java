@@ -6,6 +6,9 @@ import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExcepti
 interface ThreadWatch {
     void changed(TaskLoop thread, ThreadState state);
 
+    /// What the thread has said last; callable from any thread.
+    ThreadState stateOf(TaskLoop thread);
+
     /// @param memberId of the thread in the application's group; null once it has left
     void isMember(TaskLoop thread, String memberId);
 

@@ -24,13 +24,13 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValues(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.COMPACTED, build -> new TypedKeyValues<>(
+        return new StoreBuild<>(supplier, Changelog.COMPACTED, build -> new TypedKeyValues<>(
                 kept(supplier, ValueLayout.PLAIN, build), keySerde, new ElementFormat.Plain<>(valueSerde)));
     }
 
     public static <K, V> StoreBuilder<TimestampedKeyValueStore<K, V>> timestampedKeyValues(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.COMPACTED,
+        return new StoreBuild<>(supplier, Changelog.COMPACTED,
                 build -> new TypedKeyValues.Timestamped<>(
                         kept(supplier, ValueLayout.TIMESTAMPED, build), keySerde, valueSerde));
     }
@@ -38,7 +38,7 @@ public final class Builders {
     public static <K, V> StoreBuilder<TimestampedKeyValueStoreWithHeaders<K, V>>
             keyValuesWithHeaders(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.COMPACTED,
+        return new StoreBuild<>(supplier, Changelog.COMPACTED,
                 build -> new TypedKeyValues.WithHeaders<>(
                         kept(supplier, ValueLayout.HEADERS, build), keySerde, valueSerde));
     }
@@ -52,21 +52,21 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<WindowStore<K, V>> windows(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), changelog(supplier), build -> new TypedWindows<>(
+        return new StoreBuild<>(supplier, changelog(supplier), build -> new TypedWindows<>(
                 kept(supplier, ValueLayout.PLAIN, build), supplier.windowSize(), keySerde,
                 new ElementFormat.Plain<>(valueSerde)));
     }
 
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindows(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), changelog(supplier),
+        return new StoreBuild<>(supplier, changelog(supplier),
                 build -> new TypedWindows.Timestamped<>(kept(supplier, ValueLayout.TIMESTAMPED, build),
                         supplier.windowSize(), keySerde, valueSerde));
     }
 
     public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>> windowsWithHeaders(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), changelog(supplier),
+        return new StoreBuild<>(supplier, changelog(supplier),
                 build -> new TypedWindows.WithHeaders<>(kept(supplier, ValueLayout.HEADERS, build),
                         supplier.windowSize(), keySerde, valueSerde));
     }
@@ -85,14 +85,14 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessions(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.windows(supplier.retentionPeriod()),
+        return new StoreBuild<>(supplier, Changelog.windows(supplier.retentionPeriod()),
                 build -> new TypedSessions<>(kept(supplier, ValueLayout.PLAIN, build), keySerde,
                         new ElementFormat.Plain<>(valueSerde)));
     }
 
     public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionsWithHeaders(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.windows(supplier.retentionPeriod()),
+        return new StoreBuild<>(supplier, Changelog.windows(supplier.retentionPeriod()),
                 build -> new TypedSessions.WithHeaders<>(
                         kept(supplier, ValueLayout.AGGREGATED, build), keySerde, valueSerde));
     }
@@ -106,7 +106,7 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versions(
             VersionedBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier.name(), Changelog.versions(supplier.historyRetentionMs()),
+        return new StoreBuild<>(supplier, Changelog.versions(supplier.historyRetentionMs()),
                 build -> new TypedVersions<>((VersionedBytesStore) supplier.get(),
                         build.loggingEnabled(), keySerde, valueSerde));
     }

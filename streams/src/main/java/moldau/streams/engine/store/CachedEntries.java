@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateStore;
 
@@ -19,6 +20,7 @@ final class CachedEntries {
     private final Entry recent = new Entry(null);
     private final Entry dirty = new Entry(null);
     private final Cache cache;
+    private final StoreMeters meters;
     private final Drain drain;
     /// The store that they go on to; null if it is the program's own.
     private final ManagedStore below;
@@ -100,16 +102,18 @@ final class CachedEntries {
         }
     }
 
-    CachedEntries(Cache cache, Drain drain, StateStore below) {
-        this(cache, drain, below, new Index<>());
+    CachedEntries(StoreContext context, Drain drain, StateStore below) {
+        this(context, drain, below, new Index<>());
     }
 
     /// @param below where the drain leads to
     /// @param entries empty
-    CachedEntries(Cache cache, Drain drain, StateStore below, Indexed<Entry> entries) {
+    CachedEntries(StoreContext context, Drain drain, StateStore below, Indexed<Entry> entries) {
         this.below = below instanceof ManagedStore managed ? managed : null;
         this.entries = entries;
-        this.cache = cache;
+        this.cache = context.cache();
+        this.meters = context.meters(below.name());
+        meters.hasCache(context.taskId());
         this.drain = drain;
     }
 
@@ -120,6 +124,13 @@ final class CachedEntries {
         Entry found = entries.get(key);
         if (found != null) last = found;
         return found;
+    }
+
+    /// As above, for a reader of the store.
+    Entry read(Bytes key) {
+        Entry entry = get(key);
+        meters.cacheRead(entry != null);
+        return entry;
     }
 
     /// Holds a change back.

@@ -84,11 +84,11 @@ final class DiskBase {
         RocksDB.loadLibrary();
     }
 
-    DiskBase(String store, File directory, DiskValues asked, Map<String, Object> configs) {
+    DiskBase(String store, File directory, DiskValues asked, Map<String, Object> configs, DiskMeters meters) {
         ValueLayout layout = asked.kept();
         this.store = store;
         this.directory = directory;
-        this.options = new DiskOptions(store, configs);
+        this.options = new DiskOptions(store, configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
         String wanted = family(layout);
         try {
@@ -374,6 +374,27 @@ final class DiskBase {
             return DiskPosition.read(db.get(offsets, POSITION));
         } catch (RocksDBException failed) {
             throw error("read", failed);
+        }
+    }
+
+    /// A number that RocksDB keeps; 0 once the database is closed. Callable from any thread, as is [#fileCount].
+    long property(String name) {
+        long stamp = open.readLock();
+        try {
+            return closed ? 0 : db.getLongProperty(data, name);
+        } catch (RocksDBException failed) {
+            throw error("read", failed);
+        } finally {
+            open.unlockRead(stamp);
+        }
+    }
+
+    long fileCount() {
+        long stamp = open.readLock();
+        try {
+            return closed ? 0 : db.getLiveFilesMetaData().size();
+        } finally {
+            open.unlockRead(stamp);
         }
     }
 

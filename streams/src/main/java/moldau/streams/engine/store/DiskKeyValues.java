@@ -37,12 +37,14 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
+        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
         File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs());
+        DiskMeters meters = new DiskMeters(context, name, () -> open ? List.of(base) : List.of());
+        base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs(), meters);
         if (DiskRules.mustBeWiped(context, base)) {
             base.destroy();
-            base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs());
+            base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs(), meters);
         }
         progress.merge(base.position());
         base.begin();

@@ -13,6 +13,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Statistics;
 
 /// Options of a database, as Kafka Streams sets them, changed by `rocksdb.config.setter`.
 final class DiskOptions {
@@ -32,7 +33,8 @@ final class DiskOptions {
     private final DBOptions database;
     private final ColumnFamilyOptions family;
 
-    DiskOptions(String store, Map<String, Object> configs) {
+    /// @param statistics null for none
+    DiskOptions(String store, Map<String, Object> configs, Statistics statistics) {
         this.store = store;
         DiskMemory shared = DiskMemory.of(configs);
         ownBlocks = shared == null ? new LRUCache(BLOCK_CACHE_BYTES) : null;
@@ -45,6 +47,7 @@ final class DiskOptions {
         given.setCompressionType(CompressionType.NO_COMPRESSION);
         given.setCompactionStyle(CompactionStyle.UNIVERSAL);
         given.setMaxWriteBufferNumber(3);
+        if (statistics != null) given.setStatistics(statistics);
         given.setCreateIfMissing(true);
         given.setInfoLogLevel(InfoLogLevel.ERROR_LEVEL);
         given.setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors()));

@@ -29,6 +29,7 @@ final class DiskSegments {
     private DiskValues values;
     private volatile long observedMs = -1;
     private boolean isGathering;
+    private DiskMeters meters;
 
     /// @param showsLast whether entries are shown that are exactly as old as the retention, as
     ///     those of windows ordered by time are
@@ -43,6 +44,8 @@ final class DiskSegments {
     void open(StateStoreContext context, DiskValues values) {
         this.values = values;
         this.context = context;
+        progress.follow(context, name);
+        meters = new DiskMeters(context, name, segments::values);
         directory = new File(context.stateDir(), name);
         String[] found = directory.list();
         if (found == null) return;
@@ -65,7 +68,7 @@ final class DiskSegments {
 
     private DiskBase base(long id) {
         return new DiskBase(name, new File(directory, name + "." + id * segmentMs), values,
-                context.appConfigs());
+                context.appConfigs(), meters);
     }
 
     /// The first time that is not too old.

@@ -41,7 +41,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;
-        if (caching) held = new CachedEntries(this.context.cache(), this::drained, inner);
+        if (caching) held = new CachedEntries(this.context, this::drained, inner);
         inner.init(context, root);
         if (logging && inner instanceof RecentKeyValues recent) {
             recent.onForgotten(key -> log(key, null));
@@ -115,7 +115,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public byte[] get(Bytes key) {
         if (held == null) return inner.get(key);
-        CachedEntries.Entry entry = held.get(key);
+        CachedEntries.Entry entry = held.read(key);
         return entry != null ? entry.value : inner.get(key);
     }
 

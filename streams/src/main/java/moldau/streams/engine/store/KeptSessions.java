@@ -51,7 +51,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         this.context = (StoreContext) context;
         if (caching) {
             index = new SessionIndex();
-            held = new CachedEntries(this.context.cache(), this::drained, inner, index);
+            held = new CachedEntries(this.context, this::drained, inner, index);
         }
         inner.init(context, root);
     }
@@ -148,7 +148,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
         if (held != null) {
-            CachedEntries.Entry entry = held.get(SessionKey.of(
+            CachedEntries.Entry entry = held.read(SessionKey.of(
                     new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime))));
             if (entry != null) return entry.value;
         }

@@ -49,7 +49,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;
-        if (caching) held = new CachedEntries(this.context.cache(), this::drained, inner);
+        if (caching) held = new CachedEntries(this.context, this::drained, inner);
         inner.init(context, root);
     }
 
@@ -105,7 +105,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     @Override
     public byte[] fetch(Bytes key, long time) {
         if (held == null) return inner.fetch(key, time);
-        CachedEntries.Entry entry = held.get(WindowKey.of(key, time, 0));
+        CachedEntries.Entry entry = held.read(WindowKey.of(key, time, 0));
         return entry != null ? entry.value : inner.fetch(key, time);
     }
 

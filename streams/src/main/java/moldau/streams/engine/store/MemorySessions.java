@@ -34,6 +34,7 @@ final class MemorySessions implements SessionStore<Bytes, byte[]> {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
+        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
         open = true;
         context.register(root, (key, value) -> set(SessionKey.read(key), value));

@@ -39,6 +39,7 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]> {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
+        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
         open = true;
         context.register(root, (key, value) -> {

@@ -52,6 +52,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
+        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
         open = true;
         context.register(root, (key, value) -> set(Bytes.wrap(key), value));

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.StoreSupplier;
 
 /// The builder of all stores of the library.
 public final class StoreBuild<T extends StateStore> implements StoreBuilder<T> {
@@ -12,6 +13,7 @@ public final class StoreBuild<T extends StateStore> implements StoreBuilder<T> {
     private final Changelog changelog;
     private final Function<StoreBuild<T>, T> build;
     private Map<String, String> logConfig = Map.of();
+    private String metricsScope;
     private boolean caching;
     private boolean logging = true;
 
@@ -20,6 +22,17 @@ public final class StoreBuild<T extends StateStore> implements StoreBuilder<T> {
         this.name = Objects.requireNonNull(name, "name is null");
         this.changelog = changelog;
         this.build = build;
+    }
+
+    /// For the stores of a supplier.
+    StoreBuild(StoreSupplier<?> supplier, Changelog changelog, Function<StoreBuild<T>, T> build) {
+        this(supplier.name(), changelog, build);
+        this.metricsScope = supplier.metricsScope();
+    }
+
+    /// What the supplier calls its kind of store; null if there is no supplier.
+    public String metricsScope() {
+        return metricsScope;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package moldau.streams.engine.store;
 
 import moldau.client.common.header.Headers;
+import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.processor.RecordContext;
+import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 
 /// What the library's stores ask of their task, beyond what any store may.
@@ -34,6 +36,19 @@ public interface StoreContext extends StateStoreContext {
 
     /// Keeps up how far in the input topics a store is.
     void advance(StorePosition progress);
+
+    /// What a store counts in.
+    default StoreMeters meters(String store) {
+        return StoreMeters.NONE;
+    }
+
+    /// The store, or one that times the calls to it if the program wants to know.
+    default <S extends StateStore> S timed(Class<? super S> kind, S store) {
+        return meters(store.name()).timed(kind, store, () -> System.currentTimeMillis() - timestamp());
+    }
+
+    /// Has a store's position moved by the records that restore it, where they say it.
+    default void restoresPosition(String store, StorePosition position) {}
 
     /// Counts an entry that came too late for its window.
     void expired(String store);

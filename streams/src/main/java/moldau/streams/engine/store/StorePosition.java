@@ -1,10 +1,16 @@
 package moldau.streams.engine.store;
 
+import moldau.client.common.header.Headers;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 
 /// A store's position in the input topics, noted at each change. Most changes come from the
 /// partition of the one before, so that only a number moves; other threads may read.
 public final class StorePosition {
+    private static final String VERSION_HEADER = "v";
+    private static final String POSITION_HEADER = "c";
+
     private final Position position = Position.emptyPosition();
     private String topic;
     private int partition;
@@ -23,6 +29,28 @@ public final class StorePosition {
         } else if (offset > this.offset) {
             this.offset = offset;
         }
+    }
+
+    /// Has the position move when the store is restored, too.
+    void follow(StateStoreContext context, String store) {
+        if (context instanceof StoreContext own) own.restoresPosition(store, this);
+    }
+
+    /// The headers of a changelog's record, with the position that the store has by it. They are Kafka's: `v` has the
+    /// version, `c` the position.
+    ///
+    /// @param headers null if it has none of its own
+    public Headers stamp(Headers headers) {
+        Headers stamped = headers == null ? new RecordHeaders() : new RecordHeaders(headers);
+        return stamped.add(VERSION_HEADER, new byte[] {0}).add(POSITION_HEADER, DiskPosition.write(position()));
+    }
+
+    /// Moves on to what a record of the changelog says, and takes that out of its headers.
+    public void restore(Headers headers) {
+        var stamp = headers.lastHeader(POSITION_HEADER);
+        if (stamp == null || headers.lastHeader(VERSION_HEADER) == null) return;
+        merge(DiskPosition.read(stamp.value()));
+        headers.remove(VERSION_HEADER).remove(POSITION_HEADER);
     }
 
     private void settle() {

@@ -38,10 +38,13 @@ class TypedKeyValues<K, E, V>
     private final KeyValueStore<Bytes, byte[]> inner;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
+    /// The inner store, as calls go to it.
+    private KeyValueStore<Bytes, byte[]> timed;
     private StoreContext context;
 
     TypedKeyValues(KeyValueStore<Bytes, byte[]> inner, Serde<K> keySerde, ElementFormat<E, V> format) {
         this.inner = inner;
+        this.timed = inner;
         this.keys = new Keys<>(keySerde);
         this.format = format;
     }
@@ -79,6 +82,7 @@ class TypedKeyValues<K, E, V>
         this.context = (StoreContext) context;
         keys.init(this.context, name());
         format.init(this.context, name());
+        timed = this.context.timed(KeyValueStore.class, inner);
         inner.init(context, root);
     }
 
@@ -97,19 +101,19 @@ class TypedKeyValues<K, E, V>
     public void put(K key, E value) {
         if (layout().hasHeaders()) {
             format.change(context, value, headers -> {
-                inner.put(keys.write(key, headers), stored(value));
+                timed.put(keys.write(key, headers), stored(value));
                 return null;
             });
         } else {
-            inner.put(keys.write(key), stored(value));
+            timed.put(keys.write(key), stored(value));
         }
     }
 
     @Override
     public E putIfAbsent(K key, E value) {
         return format.read(layout().hasHeaders()
-                ? format.change(context, value, headers -> inner.putIfAbsent(keys.write(key, headers), stored(value)))
-                : inner.putIfAbsent(keys.write(key), stored(value)));
+                ? format.change(context, value, headers -> timed.putIfAbsent(keys.write(key, headers), stored(value)))
+                : timed.putIfAbsent(keys.write(key), stored(value)));
     }
 
     @Override
@@ -122,19 +126,19 @@ class TypedKeyValues<K, E, V>
         for (KeyValue<K, E> entry : entries) {
             all.add(new KeyValue<>(keys.write(entry.key), stored(entry.value)));
         }
-        inner.putAll(all);
+        timed.putAll(all);
     }
 
     @Override
     public E delete(K key) {
         return format.read(layout().hasHeaders()
-                ? format.change(context, null, headers -> inner.delete(keys.write(key, headers)))
-                : inner.delete(keys.write(key)));
+                ? format.change(context, null, headers -> timed.delete(keys.write(key, headers)))
+                : timed.delete(keys.write(key)));
     }
 
     @Override
     public E get(K key) {
-        return format.read(inner.get(keys.write(key)));
+        return format.read(timed.get(keys.write(key)));
     }
 
     private KeyValueIterator<K, E> typed(KeyValueIterator<Bytes, byte[]> entries) {
@@ -144,22 +148,22 @@ class TypedKeyValues<K, E, V>
 
     @Override
     public KeyValueIterator<K, E> range(K from, K to) {
-        return typed(inner.range(keys.bound(from), keys.bound(to)));
+        return typed(timed.range(keys.bound(from), keys.bound(to)));
     }
 
     @Override
     public KeyValueIterator<K, E> reverseRange(K from, K to) {
-        return typed(inner.reverseRange(keys.bound(from), keys.bound(to)));
+        return typed(timed.reverseRange(keys.bound(from), keys.bound(to)));
     }
 
     @Override
     public KeyValueIterator<K, E> all() {
-        return typed(inner.all());
+        return typed(timed.all());
     }
 
     @Override
     public KeyValueIterator<K, E> reverseAll() {
-        return typed(inner.reverseAll());
+        return typed(timed.reverseAll());
     }
 
     @Override
@@ -167,7 +171,7 @@ class TypedKeyValues<K, E, V>
             P prefix, PS prefixKeySerializer) {
         Objects.requireNonNull(prefix, "prefix is null");
         Objects.requireNonNull(prefixKeySerializer, "prefixKeySerializer is null");
-        return typed(inner.prefixScan(prefix, prefixKeySerializer));
+        return typed(timed.prefixScan(prefix, prefixKeySerializer));
     }
 
     @Override
@@ -227,6 +231,6 @@ class TypedKeyValues<K, E, V>
         Bytes from = keys.bound((K) lower.orElse(null));
         Bytes to = keys.bound((K) upper.orElse(null));
         return order == ResultOrder.DESCENDING
-                ? inner.reverseRange(from, to) : inner.range(from, to);
+                ? timed.reverseRange(from, to) : timed.range(from, to);
     }
 }

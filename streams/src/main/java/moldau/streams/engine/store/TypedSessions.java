@@ -25,10 +25,13 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
     private final SessionStore<Bytes, byte[]> inner;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
+    /// The inner store, as calls go to it.
+    private SessionStore<Bytes, byte[]> timed;
     private StoreContext context;
 
     TypedSessions(SessionStore<Bytes, byte[]> inner, Serde<K> keySerde, ElementFormat<E, V> format) {
         this.inner = inner;
+        this.timed = inner;
         this.keys = new Keys<>(keySerde);
         this.format = format;
     }
@@ -59,6 +62,7 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
         this.context = (StoreContext) context;
         keys.init(this.context, name());
         format.init(this.context, name());
+        timed = this.context.timed(SessionStore.class, inner);
         inner.init(context, root);
     }
 
@@ -86,11 +90,11 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
     public void put(Windowed<K> sessionKey, E aggregate) {
         if (layout().hasHeaders()) {
             format.change(context, aggregate, headers -> {
-                inner.put(bytes(sessionKey, headers), format.write(aggregate, headers));
+                timed.put(bytes(sessionKey, headers), format.write(aggregate, headers));
                 return null;
             });
         } else {
-            inner.put(bytes(sessionKey, null), format.write(aggregate, context.headers()));
+            timed.put(bytes(sessionKey, null), format.write(aggregate, context.headers()));
         }
     }
 
@@ -98,71 +102,71 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
     public void remove(Windowed<K> sessionKey) {
         if (layout().hasHeaders()) {
             format.change(context, null, headers -> {
-                inner.remove(bytes(sessionKey, headers));
+                timed.remove(bytes(sessionKey, headers));
                 return null;
             });
         } else {
-            inner.remove(bytes(sessionKey, null));
+            timed.remove(bytes(sessionKey, null));
         }
     }
 
     @Override
     public E fetchSession(K key, long sessionStartTime, long sessionEndTime) {
-        return format.read(inner.fetchSession(keys.write(key), sessionStartTime, sessionEndTime));
+        return format.read(timed.fetchSession(keys.write(key), sessionStartTime, sessionEndTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> findSessions(
             K key, long earliestSessionEndTime, long latestSessionStartTime) {
-        return typed(inner.findSessions(
+        return typed(timed.findSessions(
                 keys.write(key), earliestSessionEndTime, latestSessionStartTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFindSessions(
             K key, long earliestSessionEndTime, long latestSessionStartTime) {
-        return typed(inner.backwardFindSessions(
+        return typed(timed.backwardFindSessions(
                 keys.write(key), earliestSessionEndTime, latestSessionStartTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> findSessions(
             K keyFrom, K keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
-        return typed(inner.findSessions(keys.bound(keyFrom), keys.bound(keyTo),
+        return typed(timed.findSessions(keys.bound(keyFrom), keys.bound(keyTo),
                 earliestSessionEndTime, latestSessionStartTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFindSessions(
             K keyFrom, K keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
-        return typed(inner.backwardFindSessions(keys.bound(keyFrom), keys.bound(keyTo),
+        return typed(timed.backwardFindSessions(keys.bound(keyFrom), keys.bound(keyTo),
                 earliestSessionEndTime, latestSessionStartTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
-        return typed(inner.findSessions(earliestSessionEndTime, latestSessionEndTime));
+        return typed(timed.findSessions(earliestSessionEndTime, latestSessionEndTime));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetch(K key) {
-        return typed(inner.fetch(keys.write(key)));
+        return typed(timed.fetch(keys.write(key)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetch(K key) {
-        return typed(inner.backwardFetch(keys.write(key)));
+        return typed(timed.backwardFetch(keys.write(key)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetch(K keyFrom, K keyTo) {
-        return typed(inner.fetch(keys.bound(keyFrom), keys.bound(keyTo)));
+        return typed(timed.fetch(keys.bound(keyFrom), keys.bound(keyTo)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetch(K keyFrom, K keyTo) {
-        return typed(inner.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo)));
+        return typed(timed.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo)));
     }
 
     @Override
@@ -174,7 +178,7 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, Layer, ValueLayout.L
     @SuppressWarnings("unchecked")
     private Object answer(Query<?> query) {
         return (Object) query instanceof WindowRangeQuery<?, ?> range && range.getKey().isPresent()
-                ? new Mapped<>(inner.fetch(keys.write((K) range.getKey().get())),
+                ? new Mapped<>(timed.fetch(keys.write((K) range.getKey().get())),
                         keys::read, format::value)
                 : StoreQueries.UNKNOWN;
     }

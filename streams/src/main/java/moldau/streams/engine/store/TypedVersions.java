@@ -28,11 +28,14 @@ final class TypedVersions<K, V>
     private final boolean logging;
     private final Keys<K> keys;
     private final ElementFormat.Timestamped<V> format;
+    /// The inner store, as calls go to it.
+    private VersionedBytesStore timed;
     private StoreContext context;
 
     TypedVersions(
             VersionedBytesStore inner, boolean logging, Serde<K> keySerde, Serde<V> valueSerde) {
         this.inner = inner;
+        this.timed = inner;
         this.logging = logging;
         this.keys = new Keys<>(keySerde);
         this.format = new ElementFormat.Timestamped<>(valueSerde);
@@ -58,6 +61,7 @@ final class TypedVersions<K, V>
         this.context = (StoreContext) context;
         keys.init(this.context, name());
         format.init(this.context, name());
+        timed = this.context.timed(VersionedBytesStore.class, inner);
         inner.init(context, root);
     }
 
@@ -65,7 +69,7 @@ final class TypedVersions<K, V>
     public long put(K key, V value, long timestamp) {
         Bytes bytes = keys.write(key);
         byte[] valueBytes = format.valueBytes(value, context.headers());
-        long validTo = inner.put(bytes, valueBytes, timestamp);
+        long validTo = timed.put(bytes, valueBytes, timestamp);
         if (logging) context.log(name(), bytes.get(), valueBytes, timestamp, null);
         return validTo;
     }
@@ -73,19 +77,19 @@ final class TypedVersions<K, V>
     @Override
     public VersionedRecord<V> delete(K key, long timestamp) {
         Bytes bytes = keys.write(key);
-        byte[] before = inner.delete(bytes, timestamp);
+        byte[] before = timed.delete(bytes, timestamp);
         if (logging) context.log(name(), bytes.get(), null, timestamp, null);
         return record(before);
     }
 
     @Override
     public VersionedRecord<V> get(K key) {
-        return record(inner.get(keys.write(key)));
+        return record(timed.get(keys.write(key)));
     }
 
     @Override
     public VersionedRecord<V> get(K key, long asOfTimestamp) {
-        return record(inner.get(keys.write(key), asOfTimestamp));
+        return record(timed.get(keys.write(key), asOfTimestamp));
     }
 
     private VersionedRecord<V> record(byte[] stored) {

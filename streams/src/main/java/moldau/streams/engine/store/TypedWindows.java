@@ -32,11 +32,14 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     private final long windowSizeMs;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
+    /// The inner store, as calls go to it.
+    private WindowStore<Bytes, byte[]> timed;
     private StoreContext context;
 
     TypedWindows(WindowStore<Bytes, byte[]> inner, long windowSizeMs, Serde<K> keySerde,
             ElementFormat<E, V> format) {
         this.inner = inner;
+        this.timed = inner;
         this.windowSizeMs = windowSizeMs;
         this.keys = new Keys<>(keySerde);
         this.format = format;
@@ -77,6 +80,7 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
         this.context = (StoreContext) context;
         keys.init(this.context, name());
         format.init(this.context, name());
+        timed = this.context.timed(WindowStore.class, inner);
         inner.init(context, root);
     }
 
@@ -96,17 +100,17 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     public void put(K key, E value, long windowStartTimestamp) {
         if (layout().hasHeaders()) {
             format.change(context, value, headers -> {
-                inner.put(keys.write(key, headers), format.write(value, headers), windowStartTimestamp);
+                timed.put(keys.write(key, headers), format.write(value, headers), windowStartTimestamp);
                 return null;
             });
         } else {
-            inner.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
+            timed.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
         }
     }
 
     @Override
     public E fetch(K key, long time) {
-        return format.read(inner.fetch(keys.write(key), time));
+        return format.read(timed.fetch(keys.write(key), time));
     }
 
     private WindowStoreIterator<E> typed(WindowStoreIterator<byte[]> entries) {
@@ -121,45 +125,45 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
 
     @Override
     public WindowStoreIterator<E> fetch(K key, long timeFrom, long timeTo) {
-        return typed(inner.fetch(keys.write(key), timeFrom, timeTo));
+        return typed(timed.fetch(keys.write(key), timeFrom, timeTo));
     }
 
     @Override
     public WindowStoreIterator<E> backwardFetch(K key, long timeFrom, long timeTo) {
-        return typed(inner.backwardFetch(keys.write(key), timeFrom, timeTo));
+        return typed(timed.backwardFetch(keys.write(key), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetch(
             K keyFrom, K keyTo, long timeFrom, long timeTo) {
-        return typed(inner.fetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+        return typed(timed.fetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetch(
             K keyFrom, K keyTo, long timeFrom, long timeTo) {
         return typed(
-                inner.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+                timed.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetchAll(long timeFrom, long timeTo) {
-        return typed(inner.fetchAll(timeFrom, timeTo));
+        return typed(timed.fetchAll(timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetchAll(long timeFrom, long timeTo) {
-        return typed(inner.backwardFetchAll(timeFrom, timeTo));
+        return typed(timed.backwardFetchAll(timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> all() {
-        return typed(inner.all());
+        return typed(timed.all());
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardAll() {
-        return typed(inner.backwardAll());
+        return typed(timed.backwardAll());
     }
 
     @Override
@@ -172,19 +176,19 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     private Object answer(Query<?> query) {
         return switch ((Object) query) {
             case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() ->
-                    new Starts<>(new Mapped<>(inner.fetch(keys.write((K) one.getKey()),
+                    new Starts<>(new Mapped<>(timed.fetch(keys.write((K) one.getKey()),
                             one.getTimeFrom().get(), one.getTimeTo().get()),
                             start -> start, this::answered));
             case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() ->
-                    new Mapped<>(inner.fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
+                    new Mapped<>(timed.fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
                             keys::read, this::answered);
             case TimestampedWindowKeyWithHeadersQuery<?, ?> one when layout() == ValueLayout.HEADERS -> {
                 Bytes key = keys.write((K) one.key());
-                yield records(inner.fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
+                yield records(timed.fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
             }
             case TimestampedWindowRangeWithHeadersQuery<?, ?> range
                     when layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
-                    records(inner.fetchAll(range.timeFrom().get(), range.timeTo().get()));
+                    records(timed.fetchAll(range.timeFrom().get(), range.timeTo().get()));
             default -> StoreQueries.UNKNOWN;
         };
     }

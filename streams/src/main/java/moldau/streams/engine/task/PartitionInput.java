@@ -6,6 +6,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TimestampExtractor;
@@ -21,6 +22,8 @@ final class PartitionInput {
     private final TimestampExtractor extractor;
     private final boolean ownTimestamp;
     private final TaskStep[] children;
+    private final TaskMeters.NodeMeters nodeMeters;
+    private final TaskMeters.TopicMeters topicMeters;
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
 
     private ConsumerRecord<byte[], byte[]> head;
@@ -44,6 +47,8 @@ final class PartitionInput {
         extractor = node.reading().extractor() != null
                 ? node.reading().extractor() : task.stores.extractor();
         ownTimestamp = Extractors.takeOwnTimestamp(extractor);
+        this.nodeMeters = task.meters.node(source, true);
+        this.topicMeters = task.meters.consumed(source, partition.topic());
         this.children = children.toArray(TaskStep[]::new);
     }
 
@@ -145,6 +150,8 @@ final class PartitionInput {
         partitionTimeMs = Math.max(partitionTimeMs, record.timestamp());
         now.streamTimeMs = Math.max(now.streamTimeMs, record.timestamp());
         now.begin(raw, record);
+        topicMeters.passed(raw.key(), raw.value(), raw.headers());
+        nodeMeters.reached(now.wallClockMs - record.timestamp());
         for (TaskStep child : children) child.process(record);
         advance();
     }

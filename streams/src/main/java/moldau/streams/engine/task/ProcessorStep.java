@@ -1,5 +1,6 @@
 package moldau.streams.engine.task;
 
+import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
@@ -18,6 +19,8 @@ import moldau.streams.processor.api.Record;
 final class ProcessorStep extends TaskStep {
     private final Processor<Object, Object, Object, Object> processor;
     private final WorkContext context;
+    /// Null unless records end here.
+    private TaskMeters.NodeMeters meters;
 
     ProcessorStep(WorkContext context, Processor<Object, Object, Object, Object> processor) {
         super(context.name);
@@ -40,6 +43,7 @@ final class ProcessorStep extends TaskStep {
     }
 
     void init() {
+        if (context.isTerminal()) meters = context.task.meters.node(name, false);
         try {
             processor.init(context);
         } catch (RuntimeException thrown) {
@@ -51,6 +55,7 @@ final class ProcessorStep extends TaskStep {
     void process(Record<Object, Object> record) {
         try {
             processor.process(record);
+            if (meters != null) meters.reached(context.currentSystemTimeMs() - record.timestamp());
         } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
             throw already;
         } catch (ClassCastException wrongTypes) {

@@ -6,6 +6,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.producer.ProducerRecord;
+import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import moldau.streams.processor.StreamPartitioner;
@@ -17,6 +18,8 @@ final class SinkStep extends TaskStep {
     private final StreamTask task;
     private final TopicNameExtractor<Object, Object> topics;
     private final String fixedTopic;
+    private final TaskMeters.TopicMeters fixedMeters;
+    private final TaskMeters.NodeMeters nodeMeters;
     private final Serializer<Object> keySerializer;
     private final Serializer<Object> valueSerializer;
     private final StreamPartitioner<Object, Object> partitioner;
@@ -28,6 +31,8 @@ final class SinkStep extends TaskStep {
         this.task = task;
         this.topics = (TopicNameExtractor<Object, Object>) node.topics();
         this.fixedTopic = fixedTopic;
+        this.fixedMeters = fixedTopic == null ? null : task.meters.produced(name, fixedTopic);
+        this.nodeMeters = task.meters.node(name, false);
         NodeSerdes serdes = new NodeSerdes(task, node.name());
         this.keySerializer = serdes.serializer(node.writing().keySerializer(), true);
         this.valueSerializer = serdes.serializer(node.writing().valueSerializer(), false);
@@ -62,12 +67,18 @@ final class SinkStep extends TaskStep {
             if (chosen.isPresent()) {
                 if (chosen.get().isEmpty()) task.meters.dropped();
                 for (int partition : chosen.get()) {
-                    task.output.send(topic, partition, key, value, record.timestamp(), headers);
+                    send(topic, partition, key, value, record.timestamp(), headers);
                 }
                 return;
             }
         }
-        task.output.send(topic, -1, key, value, record.timestamp(), headers);
+        send(topic, -1, key, value, record.timestamp(), headers);
+    }
+
+    private void send(String topic, int partition, byte[] key, byte[] value, long timestampMs, Headers headers) {
+        task.output.send(topic, partition, key, value, timestampMs, headers);
+        (fixedMeters != null ? fixedMeters : task.meters.produced(name, topic)).passed(key, value, headers);
+        nodeMeters.reached(task.now.wallClockMs - timestampMs);
     }
 
     private void refused(String topic, Record<Object, Object> record, RuntimeException thrown,

@@ -1,5 +1,6 @@
 package moldau.streams.engine.task;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
@@ -35,7 +37,7 @@ public final class StreamTask {
     private final long idleMsMax;
     final TaskOutput output;
     final CurrentRecord now = new CurrentRecord();
-    final Meters meters;
+    final TaskMeters meters;
     final Map<String, Long> notes = new HashMap<>();
     final Punctuations punctuations = new Punctuations(this);
     final TaskStores stores;
@@ -68,7 +70,7 @@ public final class StreamTask {
         // Global stores are filled from topics that have nothing to do with each other.
         this.idleMsMax = sub.id() == TopologyPlan.GLOBALS ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
                 : around.config().settings().get(StreamsSettings.MAX_TASK_IDLE_MS);
-        this.meters = new Meters(id);
+        this.meters = new TaskMeters(around.metrics(), id);
         this.stores = new TaskStores(this, sub, around);
         this.failures = new Failures(this, around.config());
     }
@@ -81,7 +83,7 @@ public final class StreamTask {
         return Collections.unmodifiableSet(inputs);
     }
 
-    public Meters meters() {
+    public TaskMeters meters() {
         return meters;
     }
 
@@ -129,6 +131,7 @@ public final class StreamTask {
     public void activate(long wallClockMs) {
         now.wallClockMs = wallClockMs;
         now.set(RecordOrigin.at(Math.max(0, now.streamTimeMs)));
+        meters.activate(() -> Arrays.stream(inlets).mapToInt(PartitionInput::size).sum());
         assembly = new Assembly(this, sub);
         steps = assembly.steps();
         for (TopicPartition partition : inputs) {
@@ -187,8 +190,9 @@ public final class StreamTask {
         now.wallClockMs = wallClockMs;
         if (ready.isEmpty() || ready.size() < inlets.length && mustWait(wallClockMs)) return false;
         progressed = true;
-        meters.processed();
+        boolean isEnforced = ready.size() < inlets.length;
         PartitionInput first = ready.poll();
+        meters.processed(Math.max(0, now.streamTimeMs - first.headTimestamp()), isEnforced);
         first.process(now);
         if (!first.isEmpty()) ready.add(first);
         return true;
@@ -298,6 +302,7 @@ public final class StreamTask {
     public void deactivate() {
         Cleanup cleanup = new Cleanup();
         for (TaskStep step : steps) cleanup.run(step::close);
+        meters.deactivate();
         steps = List.of();
         byPartition.clear();
         inlets = new PartitionInput[0];
@@ -326,6 +331,7 @@ public final class StreamTask {
         cleanup.run(this::deactivate);
         if (clean && !cleanup.hasFailed()) cleanup.run(stores::commit);
         cleanup.run(() -> stores.close(clean && !cleanup.hasFailed()));
+        meters.close();
         cleanup.rethrow();
     }
 

@@ -16,9 +16,11 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.KeyValue;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
+import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
+import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StorePosition;
 import moldau.streams.engine.store.ValueLayout;
@@ -37,12 +39,17 @@ import moldau.streams.state.StoreBuilder;
 
 /// The stores of a task, and what they may ask of it.
 final class TaskStores implements StoreContext {
+    /// Kafka's switch that has changelogs carry positions, so that restored stores and copies know how fresh they are.
+    private static final String LOGS_POSITIONS = "__iq.consistency.offset.vector.enabled__";
+
     private final StreamTask task;
     private final SubTopology sub;
     private final Surroundings around;
     private final Serde<?> keySerde;
     private final Serde<?> valueSerde;
     private final File directory;
+    private final boolean logsPositions;
+    private final Map<String, StorePosition> positions = new HashMap<>();
     private final Map<String, StateStore> stores = new LinkedHashMap<>();
     private final Map<String, Restoring> restoring = new HashMap<>();
     private final Map<TopicPartition, Long> logged = new HashMap<>();
@@ -53,6 +60,7 @@ final class TaskStores implements StoreContext {
         this.task = task;
         this.sub = sub;
         this.around = around;
+        this.logsPositions = Boolean.parseBoolean(String.valueOf(around.config().originals().get(LOGS_POSITIONS)));
         StreamsConfig config = around.config();
         this.keySerde = config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null
                 : config.defaultKeySerde();
@@ -66,6 +74,7 @@ final class TaskStores implements StoreContext {
         for (StoreBuilder<?> builder : sub.stores().values()) {
             StateStore store = builder.build();
             stores.put(store.name(), store);
+            task.meters.addStore(store.name(), builder instanceof StoreBuild<?> own ? own.metricsScope() : null);
             store.init(this, store);
         }
     }
@@ -114,6 +123,13 @@ final class TaskStores implements StoreContext {
 
     /// Puts records of a changelog back.
     void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
+        StorePosition position = positions.get(name);
+        if (position != null) for (ConsumerRecord<byte[], byte[]> each : records) position.restore(each.headers());
+        task.meters.restored(records.size());
+        task.meters.store(name).time("restore", () -> apply(name, records));
+    }
+
+    private void apply(String name, List<ConsumerRecord<byte[], byte[]>> records) {
         Restoring store = restoring.get(name);
         assert records.isEmpty() || records.getFirst().offset() <= records.getLast().offset()
                 : "the changelog of " + name + " comes out of order";
@@ -182,7 +198,8 @@ final class TaskStores implements StoreContext {
                             "Store " + store.name() + " could not get ready for a commit.", failed);
                 }
             }
-            store.commit(offsets);
+            Map<TopicPartition, Long> known = offsets;
+            task.meters.store(store.name()).time("flush", () -> store.commit(known));
         }
     }
 
@@ -215,9 +232,12 @@ final class TaskStores implements StoreContext {
             String store, byte[] key, byte[] value, long timestampMs, Headers headers) {
         SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
         if (changelog == null || changelog.isSource()) return;
+        StorePosition position = logsPositions ? positions.get(store) : null;
+        if (position != null) advance(position);
         assert key != null : "a change of " + store + " without a key cannot be compacted";
         around.output().send(
-                changelog.name(), task.id().partition(), key, value, timestampMs, headers);
+                changelog.name(), task.id().partition(), key, value, timestampMs,
+                position == null ? headers : position.stamp(headers));
     }
 
     @Override
@@ -308,7 +328,17 @@ final class TaskStores implements StoreContext {
 
     @Override
     public StreamsMetrics metrics() {
-        return task.meters;
+        return around.metrics();
+    }
+
+    @Override
+    public StoreMeters meters(String store) {
+        return task.meters.store(store);
+    }
+
+    @Override
+    public void restoresPosition(String store, StorePosition position) {
+        if (logsPositions) positions.put(store, position);
     }
 
     @Override

@@ -42,6 +42,10 @@ final class WorkContext implements ProcessorContext<Object, Object>,
         this.stores = stores;
     }
 
+    boolean isTerminal() {
+        return children.length == 0;
+    }
+
     void children(List<TaskStep> attached) {
         children = attached.toArray(TaskStep[]::new);
     }

@@ -16,6 +16,7 @@ import moldau.client.common.serialization.Serdes;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
+import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.processor.TaskId;
@@ -49,7 +50,8 @@ final class Bench implements TaskOutput {
         Set<TopicPartition> inputs = new HashSet<>();
         for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
         StreamTask task = new StreamTask(new TaskId(sub.id(), 0), sub, inputs, new Surroundings(
-                config, this, new Cache(config.cacheBytes()), directory, Map.of()));
+                config, this, new Cache(config.cacheBytes()), directory, Map.of(),
+                        InstanceMetrics.unreported(Map.of())));
         task.open();
         return task;
     }

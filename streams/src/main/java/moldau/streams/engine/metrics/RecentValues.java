@@ -1,0 +1,77 @@
+package moldau.streams.engine.metrics;
+
+import java.util.stream.Stream;
+import moldau.client.engine.metrics.MetricGroup;
+
+/// The least, the mean and the greatest of what was noted in the last one or two windows of time; NaN if nothing was.
+/// One thread notes. Others may read, and see a value late.
+public final class RecentValues {
+    private final InstanceMetrics clock;
+    private ValueWindow current = new ValueWindow(Long.MIN_VALUE);
+    private ValueWindow before = current;
+    private long count;
+    private double sum;
+
+    private static final class ValueWindow {
+        final long endMs;
+        long count;
+        double sum;
+        double least = Double.POSITIVE_INFINITY;
+        double greatest = Double.NEGATIVE_INFINITY;
+
+        ValueWindow(long endMs) {
+            this.endMs = endMs;
+        }
+    }
+
+    RecentValues(InstanceMetrics clock) {
+        this.clock = clock;
+    }
+
+    public void note(double value) {
+        ValueWindow window = current;
+        if (clock.nowMs() >= window.endMs) {
+            before = window;
+            window = new ValueWindow(clock.nowMs() + clock.windowMs());
+            current = window;
+        }
+        window.count++;
+        window.sum += value;
+        if (value < window.least) window.least = value;
+        if (value > window.greatest) window.greatest = value;
+        count++;
+        sum += value;
+    }
+
+    /// Of all values ever, as is [#sum].
+    double count() {
+        return count;
+    }
+
+    double sum() {
+        return sum;
+    }
+
+    private Stream<ValueWindow> recent() {
+        return Stream.of(before, current).distinct()
+                .filter(each -> each.count > 0 && each.endMs + clock.windowMs() > clock.nowMs());
+    }
+
+    /// Adds `NAME-avg` and `NAME-max`.
+    ///
+    /// @param what the values are, such as "milliseconds that a poll took"
+    RecentValues showIn(MetricGroup group, String name, String what) {
+        group.gauge(name + "-avg", "The mean of " + what + ".",
+                () -> recent().mapToDouble(each -> each.sum).sum() / recent().mapToLong(each -> each.count).sum());
+        group.gauge(name + "-max", "The greatest of " + what + ".",
+                () -> recent().mapToDouble(each -> each.greatest).max().orElse(Double.NaN));
+        return this;
+    }
+
+    /// As above, and `NAME-min`.
+    RecentValues showAllIn(MetricGroup group, String name, String what) {
+        group.gauge(name + "-min", "The least of " + what + ".",
+                () -> recent().mapToDouble(each -> each.least).min().orElse(Double.NaN));
+        return showIn(group, name, what);
+    }
+}

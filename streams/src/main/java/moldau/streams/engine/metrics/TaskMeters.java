@@ -1,0 +1,181 @@
+package moldau.streams.engine.metrics;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import moldau.client.common.header.Headers;
+import moldau.client.engine.metrics.MetricGroup;
+import moldau.streams.processor.TaskId;
+
+/// What one task counts, for itself, its nodes and its topics. Made and written by its thread, read by any.
+public final class TaskMeters implements AutoCloseable {
+    private static final String OF_TASK = "stream-task-metrics";
+
+    private final InstanceMetrics metrics;
+    private final List<String> tags;
+    private final MetricGroup always;
+    /// Those that are there only while the task runs.
+    private final List<MetricGroup> running = new ArrayList<>();
+    private final Map<String, NodeMeters> nodes = new HashMap<>();
+    private final Map<String, TopicMeters> topics = new HashMap<>();
+    private final Map<String, StoreMeters> stores = new HashMap<>();
+    private final RecentValues latenessMs;
+    private final RecentValues processNanos;
+    private final RecentValues punctuateNanos;
+    private long dropped;
+    private long processed;
+    private long enforced;
+    private long restored;
+    private long turnNanos;
+
+    /// Of a node at which records enter or end.
+    public static final class NodeMeters {
+        private final RecentValues ageMs;
+        private long processed;
+
+        private NodeMeters(RecentValues ageMs) {
+            this.ageMs = ageMs;
+        }
+
+        /// @param recordAgeMs from the record's time to now
+        public void reached(long recordAgeMs) {
+            processed++;
+            ageMs.note(recordAgeMs);
+        }
+    }
+
+    /// Of what a node reads from one topic, or writes to it.
+    public static final class TopicMeters {
+        private long records;
+        private long bytes;
+
+        /// @param headers null if there are none
+        public void passed(byte[] key, byte[] value, Headers headers) {
+            records++;
+            bytes += (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
+            if (headers == null) return;
+            for (var each : headers) bytes += each.key().length() + (each.value() == null ? 0 : each.value().length);
+        }
+    }
+
+    public TaskMeters(InstanceMetrics metrics, TaskId task) {
+        this.metrics = metrics;
+        this.tags = List.of(InstanceMetrics.THREAD_TAG, Thread.currentThread().getName(), "task-id", task.toString());
+        this.latenessMs = new RecentValues(metrics);
+        this.processNanos = new RecentValues(metrics);
+        this.punctuateNanos = new RecentValues(metrics);
+        this.always = group(OF_TASK).meter("dropped-records", "Records that were skipped.", () -> dropped)
+                .meter("process", "Records processed.", () -> processed)
+                .meter("restore", "Records of changelogs that were applied.", () -> restored);
+    }
+
+    /// A group with the tags of the task, and these.
+    MetricGroup group(String name, String... more) {
+        List<String> all = new ArrayList<>(tags);
+        all.addAll(List.of(more));
+        return metrics.group(name, all.toArray(String[]::new));
+    }
+
+    private MetricGroup whileRunning(String name, String... more) {
+        running.add(group(name, more));
+        return running.getLast();
+    }
+
+    /// @param buffered how many records wait in the task
+    public void activate(IntSupplier buffered) {
+        long activatedNanos = System.nanoTime();
+        turnNanos = 0;
+        MetricGroup group = whileRunning(OF_TASK)
+                .average("active-process-ratio", "The part of the time that its thread spent on this task.",
+                        () -> turnNanos, () -> System.nanoTime() - activatedNanos)
+                .gauge("active-buffer-count", "Records that wait for their turn.", buffered::getAsInt)
+                .meter("enforced-processing", "Records processed while another input had none.", () -> enforced)
+                .meter("punctuate", "Punctuations.", punctuateNanos::count);
+        latenessMs.showIn(group, "record-lateness", "milliseconds by which a record was behind stream time");
+        processNanos.showIn(group, "process-latency", "nanoseconds that a record took");
+        punctuateNanos.showIn(group, "punctuate-latency", "nanoseconds that a punctuation took");
+    }
+
+    public void deactivate() {
+        running.forEach(MetricGroup::remove);
+        running.clear();
+        nodes.clear();
+        topics.clear();
+    }
+
+    /// @param isSource else nothing comes after the node
+    public NodeMeters node(String name, boolean isSource) {
+        return nodes.computeIfAbsent(name, _ -> {
+            MetricGroup group = whileRunning("stream-processor-node-metrics", "processor-node-id", name);
+            NodeMeters its = new NodeMeters(new RecentValues(metrics)
+                    .showAllIn(group, "record-e2e-latency", "milliseconds from a record's time until it was here"));
+            if (isSource) group.meter("process", "Records that came from this source.", () -> its.processed);
+            return its;
+        });
+    }
+
+    public TopicMeters consumed(String node, String topic) {
+        return topic(node, topic, "consumed");
+    }
+
+    public TopicMeters produced(String node, String topic) {
+        return topic(node, topic, "produced");
+    }
+
+    private TopicMeters topic(String node, String topic, String verb) {
+        return topics.computeIfAbsent(node + " " + topic, _ -> {
+            TopicMeters its = new TopicMeters();
+            whileRunning("stream-topic-metrics", "processor-node-id", node, "topic", topic)
+                    .gauge("records-" + verb + "-total", "Records " + verb + ".", () -> its.records)
+                    .gauge("bytes-" + verb + "-total", "Bytes of their keys, values and headers.", () -> its.bytes);
+            return its;
+        });
+    }
+
+    /// @param scope the kind of store, which names its tag; null if it is not known
+    public void addStore(String name, String scope) {
+        stores.put(name, new StoreMeters(metrics, this, name, scope));
+    }
+
+    public StoreMeters store(String name) {
+        return stores.getOrDefault(name, StoreMeters.NONE);
+    }
+
+    /// A record was skipped because of its key, value or time, or by a handler.
+    public void dropped() {
+        dropped++;
+    }
+
+    /// @param isEnforced whether an input had no record to compare its time with
+    public void processed(long lateMs, boolean isEnforced) {
+        processed++;
+        if (isEnforced) enforced++;
+        latenessMs.note(lateMs);
+    }
+
+    public void tookTurn(int records, long nanos) {
+        turnNanos += nanos;
+        if (records > 0) processNanos.note((double) nanos / records);
+    }
+
+    public void punctuated(long nanos) {
+        punctuateNanos.note(nanos);
+    }
+
+    public void restored(int records) {
+        restored += records;
+    }
+
+    public long processedCount() {
+        return processed;
+    }
+
+    @Override
+    public void close() {
+        deactivate();
+        always.remove();
+        stores.values().forEach(StoreMeters::close);
+    }
+}

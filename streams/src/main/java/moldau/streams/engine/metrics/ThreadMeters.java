@@ -1,0 +1,90 @@
+package moldau.streams.engine.metrics;
+
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import moldau.client.engine.metrics.MetricGroup;
+
+/// What one thread counts. Written by the thread, read by any.
+public final class ThreadMeters implements AutoCloseable {
+    private static final double NANOS_A_MS = 1e6;
+
+    private final MetricGroup group;
+    private final RecentValues pollMs;
+    private final RecentValues polledRecords;
+    private final RecentValues processMs;
+    private final RecentValues processedRecords;
+    private final RecentValues punctuateMs;
+    private final RecentValues commitMs;
+    private long processNanos;
+    private long restoreWaitNanos;
+    private long tasksCreated;
+    private long tasksClosed;
+
+    public ThreadMeters(InstanceMetrics metrics, String thread, Supplier<Enum<?>> state) {
+        long startedAtMs = System.currentTimeMillis();
+        long startedNanos = System.nanoTime();
+        DoubleSupplier ageMs = () -> (System.nanoTime() - startedNanos) / NANOS_A_MS;
+        group = metrics.group("stream-thread-metrics", InstanceMetrics.THREAD_TAG, thread);
+        pollMs = timed(metrics, "poll", "a poll", ageMs);
+        commitMs = timed(metrics, "commit", "a commit", ageMs);
+        punctuateMs = timed(metrics, "punctuate", "the punctuation of a task", ageMs);
+        polledRecords = new RecentValues(metrics).showIn(group, "poll-records", "records that a poll brought");
+        processMs = new RecentValues(metrics).showIn(group, "process-latency", "milliseconds that a record took");
+        processedRecords = new RecentValues(metrics).showIn(group, "process-records", "records in a task's turn");
+        group.meter("process", "Records processed.", processedRecords::sum)
+                .average("process-ratio", "The part of its time spent on records.",
+                        () -> processNanos / NANOS_A_MS, ageMs)
+                .meter("task-created", "Tasks opened.", () -> tasksCreated)
+                .meter("task-closed", "Tasks closed.", () -> tasksClosed)
+                .gauge("blocked-time-ns-total", "Nanoseconds spent in polls and commits.",
+                        () -> (pollMs.sum() + commitMs.sum()) * NANOS_A_MS + restoreWaitNanos)
+                .value("thread-start-time", "When the thread was started.", () -> startedAtMs)
+                .value("state", "What the thread is about.", () -> state.get().name())
+                .value("thread-state", "The same as a number.", () -> state.get().ordinal());
+    }
+
+    private RecentValues timed(InstanceMetrics metrics, String name, String what, DoubleSupplier ageMs) {
+        RecentValues ms = new RecentValues(metrics)
+                .showIn(group, name + "-latency", "milliseconds that " + what + " took");
+        group.meter(name, "How often there was " + what + ".", ms::count)
+                .average(name + "-ratio", "The part of its time spent on " + what + ".", ms::sum, ageMs);
+        return ms;
+    }
+
+    public void polled(int records, long nanos) {
+        pollMs.note(nanos / NANOS_A_MS);
+        if (records > 0) polledRecords.note(records);
+    }
+
+    public void polledChangelogs(long nanos) {
+        restoreWaitNanos += nanos;
+    }
+
+    public void processed(int records, long nanos) {
+        if (records == 0) return;
+        processNanos += nanos;
+        processedRecords.note(records);
+        processMs.note(nanos / NANOS_A_MS / records);
+    }
+
+    public void punctuated(long nanos) {
+        punctuateMs.note(nanos / NANOS_A_MS);
+    }
+
+    public void committed(long nanos) {
+        commitMs.note(nanos / NANOS_A_MS);
+    }
+
+    public void taskCreated() {
+        tasksCreated++;
+    }
+
+    public void taskClosed() {
+        tasksClosed++;
+    }
+
+    @Override
+    public void close() {
+        group.remove();
+    }
+}
