@@ -72,7 +72,7 @@ final class ClusterRun implements AutoCloseable {
                         "3600000",
                 "num.standby.replicas", "" + random.nextInt(2),
                 "processing.guarantee", isExactlyOnce ? "exactly_once_v2" : "at_least_once"));
-        this.settings.put("transaction.timeout.ms", "120000");
+        this.settings.putAll(Map.of("transaction.timeout.ms", "120000", "metric.reporters", ""));
     }
 
     TaskHistory history() {

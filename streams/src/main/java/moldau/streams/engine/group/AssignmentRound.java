@@ -1,5 +1,6 @@
 package moldau.streams.engine.group;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,12 +15,19 @@ import java.util.UUID;
 import moldau.client.Assignor;
 import moldau.client.Assignor.Share;
 import moldau.client.TopicPartition;
+import moldau.client.consumer.ConsumerPartitionAssignor.Assignment;
+import moldau.client.consumer.ConsumerPartitionAssignor.GroupAssignment;
+import moldau.client.consumer.ConsumerPartitionAssignor.GroupSubscription;
+import moldau.client.consumer.ConsumerPartitionAssignor.Subscription;
+import moldau.streams.errors.TaskAssignmentException;
 import moldau.streams.processor.TaskId;
+import moldau.streams.processor.assignment.TaskAssignor;
 import moldau.streams.state.HostInfo;
 
 /// One assignment, as the leader makes it: from the subscriptions of all members to what each is told.
 public final class AssignmentRound {
     private final List<ThreadMember> members = new ArrayList<>();
+    private final Map<String, Subscription> subscriptions = new HashMap<>();
     private final int version;
 
     /// @throws Malformed if a member is no thread of streams, or too old
@@ -37,6 +45,8 @@ public final class AssignmentRound {
         int lowest = Integer.MAX_VALUE;
         for (Assignor.Member member : members) {
             ThreadSubscription subscription = ThreadSubscription.read(member.userData());
+            subscriptions.put(member.memberId(),
+                    new Subscription(member.topics(), ByteBuffer.wrap(member.userData()), member.owned()));
             lowest = Math.min(lowest, subscription.version());
             // Who missed a generation may believe that it reads what others have got since.
             Set<TopicPartition> owned = new TreeSet<>();
@@ -67,19 +77,48 @@ public final class AssignmentRound {
         return shares;
     }
 
-    /// @param probeAtMs when to share out again if tasks wait for their state
+    /// Threads of a newer library say nothing of themselves until they know this version.
+    private List<ThreadMember> known() {
+        return members.stream().filter(each -> each.subscription().version() == version).toList();
+    }
+
+    /// @param probeAtMs when to assign again if tasks wait for their state
     public Map<String, Share> assign(Collection<AssignableTask> tasks, AssignmentRules rules, long probeAtMs) {
-        // Threads of a newer library say nothing of themselves until they know this version.
-        List<ThreadMember> known = members.stream().filter(each -> each.subscription().version() == version).toList();
-        if (known.isEmpty()) return refuse(ThreadAssignment.NONE);
-        TaskPlacement placement = new TaskPlacement(tasks, known, rules);
-        ThreadPlacement threads = new ThreadPlacement(List.copyOf(tasks), placement.instances());
-        Map<TaskId, AssignableTask> byId = new HashMap<>();
-        boolean isSettled = placement.isSettled();
-        for (AssignableTask each : tasks) {
-            byId.put(each.id(), each);
-            isSettled &= each.endOffsetSum() != AssignableTask.UNKNOWN;
+        if (known().isEmpty()) return refuse(ThreadAssignment.NONE);
+        TaskPlacement placement = new TaskPlacement(tasks, known(), rules);
+        Map<UUID, Long> followUps = new HashMap<>();
+        if (!placement.isSettled() || tasks.stream().anyMatch(each -> each.endOffsetSum() == AssignableTask.UNKNOWN)) {
+            for (Instance each : placement.instances()) followUps.put(each.processId, probeAtMs);
         }
+        return shares(tasks, placement.instances(), followUps);
+    }
+
+    /// As the program's assignor says.
+    ///
+    /// @throws TaskAssignmentException if that cannot be done
+    public Map<String, Share> assign(Collection<AssignableTask> tasks, ProgramAssignor program) {
+        if (known().isEmpty()) return refuse(ThreadAssignment.NONE);
+        ProgramPlacement placement = new ProgramPlacement(tasks, known(), program);
+        boolean isValid = placement.error() == TaskAssignor.AssignmentError.NONE;
+        Map<String, Share> shares = isValid
+                ? shares(tasks, placement.instances(), placement.followUps()) : refuse(ThreadAssignment.FAILED);
+        Map<String, Assignment> assignments = new HashMap<>();
+        shares.forEach((id, its) -> assignments.put(id,
+                new Assignment(its.partitions(), ByteBuffer.wrap(its.userData()))));
+        program.assignor().onAssignmentComputed(
+                new GroupAssignment(assignments), new GroupSubscription(subscriptions), placement.error());
+        if (isValid) return shares;
+        throw new TaskAssignmentException(program.assignor().getClass().getName() + ", named in task.assignor.class,"
+                + " has made an assignment that cannot be followed: " + placement.error());
+    }
+
+    /// @param followUps when instances are to ask for the next rebalance; one thread of each is told
+    private Map<String, Share> shares(
+            Collection<AssignableTask> tasks, List<Instance> instances, Map<UUID, Long> followUps) {
+        List<ThreadMember> known = known();
+        ThreadPlacement threads = new ThreadPlacement(List.copyOf(tasks), instances);
+        Map<TaskId, AssignableTask> byId = new HashMap<>();
+        for (AssignableTask each : tasks) byId.put(each.id(), each);
         Map<HostInfo, Set<TopicPartition>> activeByHost = new LinkedHashMap<>();
         Map<HostInfo, Set<TopicPartition>> standbyByHost = new LinkedHashMap<>();
         for (ThreadMember each : known) {
@@ -90,10 +129,9 @@ public final class AssignmentRound {
             addInputs(standbyByHost, host, its.standby, byId);
         }
         Map<String, Share> shares = refuse(ThreadAssignment.NONE);
-        Set<UUID> probing = new HashSet<>();
         for (ThreadMember each : known) {
             ThreadPlacement.MemberTasks its = threads.byMember().get(each.memberId());
-            boolean probes = !isSettled && probing.add(each.subscription().processId());
+            Long followUpAtMs = followUps.remove(each.subscription().processId());
             Map<TopicPartition, TaskId> readers = new TreeMap<>();
             for (TaskId id : its.active) {
                 for (TopicPartition input : byId.get(id).inputs()) readers.put(input, id);
@@ -102,7 +140,8 @@ public final class AssignmentRound {
             for (TaskId id : its.standby) standby.put(id, byId.get(id).inputs());
             ThreadAssignment assignment = new ThreadAssignment(version, ThreadSubscription.VERSION,
                     List.copyOf(readers.values()), standby,
-                    activeByHost, standbyByHost, ThreadAssignment.NONE, probes ? probeAtMs : ThreadAssignment.NEVER);
+                    activeByHost, standbyByHost, ThreadAssignment.NONE,
+                    followUpAtMs == null ? ThreadAssignment.NEVER : followUpAtMs);
             shares.put(each.memberId(), new Share(List.copyOf(readers.keySet()), assignment.bytes()));
         }
         return shares;

@@ -54,6 +54,7 @@ import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExcepti
 import moldau.streams.errors.TopologyException;
 import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
+import moldau.streams.processor.assignment.TaskAssignor;
 import moldau.streams.query.StateQueryRequest;
 import moldau.streams.query.StateQueryResult;
 import moldau.streams.state.StoreBuilder;
@@ -108,6 +109,8 @@ public final class Engine {
             LOG.warn("{} has group.protocol=streams, and runs on the classic protocol all the same: its instances"
                     + " assign the tasks, and tools show it as a consumer group.", id);
         }
+        // A wrong name is to be refused here, not by the first thread.
+        config.instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
         this.threadCount = plan.subTopologies().isEmpty() ? 0 : settings.get(StreamsSettings.NUM_STREAM_THREADS);
         this.directory = new StateDirectory(Path.of(settings.get(StreamsSettings.STATE_DIR)), id, keepsState(plan),
                 settings.get(StreamsSettings.ALLOW_OS_GROUP_WRITE_ACCESS));

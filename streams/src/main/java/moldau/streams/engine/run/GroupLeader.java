@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
 import moldau.client.Admin;
 import moldau.client.Assignor;
@@ -15,13 +16,17 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
+import moldau.streams.StreamsConfig;
 import moldau.streams.engine.group.AssignableTask;
 import moldau.streams.engine.group.AssignmentRound;
+import moldau.streams.engine.group.ProgramAssignor;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.processor.TaskId;
+import moldau.streams.processor.assignment.AssignmentConfigs;
+import moldau.streams.processor.assignment.TaskAssignor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,11 +36,14 @@ final class GroupLeader {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLeader.class);
 
     private final Application application;
+    /// Null unless the program has one of its own.
+    private final TaskAssignor assignor;
     private RuntimeException failure;
     private int instanceCount;
 
     GroupLeader(Application application) {
         this.application = application;
+        this.assignor = application.config().instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
     }
 
     /// Shares out, whatever happens: what goes wrong is told to all members.
@@ -78,8 +86,17 @@ final class GroupLeader {
         TopologyPlan plan = application.plan(known.keySet());
         TaskLayout layout = new TaskLayout(plan, known);
         application.topics().prepare(layout.internalTopics(application.windowRetentionMs()));
-        return new Assignor.Plan(round.assign(tasks(plan, layout), application.rules(),
-                application.probeAtMs()), layout.counts());
+        List<AssignableTask> tasks = tasks(plan, layout);
+        if (assignor == null) {
+            return new Assignor.Plan(round.assign(tasks, application.rules(), application.probeAtMs()),
+                    layout.counts());
+        }
+        return new Assignor.Plan(round.assign(tasks, new ProgramAssignor(assignor,
+                AssignmentConfigs.of(application.config()),
+                task -> Set.copyOf(plan.subTopology(task.subtopology()).stores().keySet()),
+                task -> plan.subTopology(task.subtopology()).changelogs().values().stream()
+                        .map(each -> new TopicPartition(each.name(), task.partition())).collect(Collectors.toSet()))),
+                layout.counts());
     }
 
     private List<AssignableTask> tasks(TopologyPlan plan, TaskLayout layout) {

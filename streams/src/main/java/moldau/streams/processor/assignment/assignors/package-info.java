@@ -1,0 +1,2 @@
+/// Assignors that `task.assignor.class` may name.
+package moldau.streams.processor.assignment.assignors;
