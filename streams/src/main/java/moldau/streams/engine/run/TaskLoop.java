@@ -179,7 +179,7 @@ final class TaskLoop implements Runnable {
 
     /// Commits, and gives up the tasks that the last assignment does not have.
     private void letGo(Collection<TopicPartition> revoked) {
-        if (tasks.isUpsetBy(member.active())) {
+        if (tasks.wouldLoseWork(member.active())) {
             boolean isCommitted = commit(deleted(revoked));
             if (!isCommitted) throw new TaskMigratedException("The group took no commit for tasks that are to go");
         }

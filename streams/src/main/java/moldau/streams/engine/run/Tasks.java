@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -96,12 +97,19 @@ final class Tasks {
         return sum;
     }
 
-    /// Whether a running task is to go, to rest or to read other partitions, so that its work has to be committed.
+    /// Whether a running task is to go, to rest or to read other partitions.
     boolean isUpsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
-        for (HeldTask each : held.values()) {
-            if (each.isRunning() && !each.task.inputs().equals(newActive.get(each.id))) return true;
-        }
-        return false;
+        return upsetBy(newActive).findAny().isPresent();
+    }
+
+    /// Whether one of those has work that is not committed.
+    boolean wouldLoseWork(Map<TaskId, Set<TopicPartition>> newActive) {
+        return upsetBy(newActive).anyMatch(each -> each.task.hasProgressed());
+    }
+
+    private Stream<HeldTask> upsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
+        return held.values().stream()
+                .filter(each -> each.isRunning() && !each.task.inputs().equals(newActive.get(each.id)));
     }
 
     /// Lets go of all that the thread is not to have any more. What running tasks did has been committed, if they
