@@ -25,6 +25,9 @@ final class DiskMeters {
     private static final List<String> OF_CACHE =
             List.of("block-cache-capacity", "block-cache-usage", "block-cache-pinned-usage");
 
+    /// For a database outside of any store.
+    static final DiskMeters NONE = new DiskMeters(null, "", List::of);
+
     private final Supplier<Collection<DiskBase>> bases;
     private Statistics statistics;
 

@@ -42,7 +42,7 @@ public final class StorePosition {
     /// @param headers null if it has none of its own
     public Headers stamp(Headers headers) {
         Headers stamped = headers == null ? new RecordHeaders() : new RecordHeaders(headers);
-        return stamped.add(VERSION_HEADER, new byte[] {0}).add(POSITION_HEADER, DiskPosition.write(position()));
+        return stamped.add(VERSION_HEADER, new byte[] {0}).add(POSITION_HEADER, DiskPosition.write(position(), false));
     }
 
     /// Moves on to what a record of the changelog says, and takes that out of its headers.

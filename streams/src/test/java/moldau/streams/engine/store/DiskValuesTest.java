@@ -29,7 +29,7 @@ class DiskValuesTest {
     /// Opens the database, puts a value unless it is null, and says what is there then.
     private byte[] use(DiskValues values, byte[] value) {
         DiskBase.load();
-        DiskBase base = new DiskBase("store", directory.toFile(), values, Map.of());
+        DiskBase base = new DiskBase("store", directory.toFile(), values, Map.of(), DiskMeters.NONE);
         try {
             if (value != null) base.put(KEY, value);
             base.commit(Map.of(), Position.emptyPosition());
