@@ -8,9 +8,8 @@ import moldau.cli.terminal.Failure;
 
 /// `moldau` as a process: how another one is started and ended, and how a node is known among those of this machine.
 public final class Launcher {
-    private static final String PACKAGE = "moldau.cli";
     /// As `bin/launch.sh` names it to Java.
-    private static final String ENTRY_POINT = PACKAGE + ".Main";
+    private static final String ENTRY_POINT = "moldau.cli.Main";
 
     private Launcher() {}
 

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.tools.attach.VirtualMachine;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
@@ -143,6 +147,20 @@ class MetricsTest {
             if (isIt) sum += each.getValue();
         }
         return sum;
+    }
+
+    @Test
+    void theManualListsEachMetricAndItsAlertsNameNoOther() throws Exception {
+        String manual = Files.readString(Path.of("../docs/monitoring.md"));
+        int list = manual.indexOf("## Metrics");
+
+        Stream<String> told = Scrape.of(pages).text().lines().filter(line -> line.startsWith("# TYPE "))
+                .map(line -> line.split(" ")[2]).filter(name -> name.matches("(kafka|jvm|process)_.*"));
+        Stream<String> alerted = Pattern.compile("(kafka|process)_\\w+").matcher(manual.substring(0, list)).results()
+                .map(MatchResult::group);
+
+        assertEquals(List.of(),
+                Stream.concat(told, alerted).filter(name -> manual.indexOf("`" + name + "`", list) < 0).toList());
     }
 
     @Test
