@@ -28,7 +28,6 @@ import moldau.client.common.Uuid;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.InterruptException;
-import moldau.client.common.errors.ProducerFencedException;
 import moldau.client.common.errors.SerializationException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.header.Header;
@@ -348,15 +347,14 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     }
 
     @Override
-    public void beginTransaction() throws ProducerFencedException {
+    public void beginTransaction() {
         transact(Timed.BEGIN, engine.transactions()::begin);
     }
 
     /// Has the group's offsets committed with the transaction, and only then.
     @Override
     public void sendOffsetsToTransaction(
-            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata)
-            throws ProducerFencedException {
+            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
         if (groupMetadata == null || groupMetadata.generationId() > 0 && groupMetadata.memberId().isEmpty()) {
             throw new IllegalArgumentException("Offsets need what groupMetadata() of their consumer gives, not "
                     + groupMetadata);
@@ -369,13 +367,13 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     ///
     /// @throws KafkaException if a record of the transaction has failed, whether or not somebody looked at its future
     @Override
-    public void commitTransaction() throws ProducerFencedException {
+    public void commitTransaction() {
         transact(Timed.COMMIT, engine.transactions()::commit);
     }
 
     /// Makes sure that nobody who reads committed records ever sees this transaction's.
     @Override
-    public void abortTransaction() throws ProducerFencedException {
+    public void abortTransaction() {
         transact(Timed.ABORT, engine.transactions()::abort);
     }
 
