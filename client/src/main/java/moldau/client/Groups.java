@@ -73,7 +73,7 @@ public final class Groups {
     public record Progress(ListGroupsResponse.Group group, Map<TopicPartition, Committed> committed) {}
 
     /// The groups that one broker looks after, with what they have committed: a few requests for any number
-    /// of groups. Those that go meanwhile are left out.
+    /// of groups. Those that go meanwhile are left out. Share groups count as having committed their starts.
     ///
     /// @param broker its number
     public List<Progress> progressAt(int broker) {
@@ -81,7 +81,18 @@ public final class Groups {
         var listed = (ListGroupsResponse) links.await(links.ask(at, ListGroupsRequest.DEFAULT));
         Refused.check(listed.errorCode(), "groups of " + at, null);
         var all = new ArrayList<Progress>();
-        List<ListGroupsResponse.Group> groups = listed.groups();
+        var groups = new ArrayList<ListGroupsResponse.Group>();
+        for (ListGroupsResponse.Group each : listed.groups()) {
+            if (!each.groupType().equalsIgnoreCase("share")) {
+                groups.add(each);
+                continue;
+            }
+            try {
+                all.add(new Progress(each, shares().starts(each.groupId())));
+            } catch (Refused _) {
+                // As the others: it has gone meanwhile, or may not be seen.
+            }
+        }
         for (int from = 0; from < groups.size(); from += AT_ONCE) {
             all.addAll(progressOf(at, groups.subList(from, Math.min(groups.size(), from + AT_ONCE))));
         }

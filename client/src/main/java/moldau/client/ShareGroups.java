@@ -46,6 +46,19 @@ public final class ShareGroups {
         return found;
     }
 
+    /// As [#describe], where a group may be of any kind and a cluster may have no share groups.
+    ///
+    /// @return null if it is no share group
+    public ShareGroupDescribeResponse.Group find(String group) {
+        try {
+            return describe(group, false);
+        } catch (Refused refused) {
+            if (refused.code() == Errors.GROUP_ID_NOT_FOUND
+                    || refused.code() == Errors.UNSUPPORTED_VERSION) return null;
+            throw refused;
+        }
+    }
+
     /// The partitions that a member fetches from.
     public static SortedSet<TopicPartition> assigned(ShareGroupDescribeResponse.Member member) {
         var all = new TreeSet<TopicPartition>();
@@ -75,6 +88,15 @@ public final class ShareGroups {
             }
         }
         return all;
+    }
+
+    /// Where a group starts in the partitions with which it has begun, in the terms of other groups.
+    public SortedMap<TopicPartition, Groups.Committed> starts(String group) {
+        var starts = new TreeMap<TopicPartition, Groups.Committed>();
+        offsets(group, null).forEach((each, it) -> {
+            if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
+        });
+        return starts;
     }
 
     /// Puts a group without members to other offsets; what it knew of single records there is forgotten.

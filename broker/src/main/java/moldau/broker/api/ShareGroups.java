@@ -100,8 +100,9 @@ final class ShareGroups {
     ///
     /// @param done gets what keeps it from being deleted
     void forget(Request request, String group, Consumer<Leave> done) {
-        change(request, group, (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, group, _ -> true),
-                it -> {
+        GroupCoordinators.Question<ShareErrands<Leave>> all =
+                (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, group, _ -> true);
+        change(request, group, all, it -> {
             StateAnswer refusal = it.about(_ -> true);
             done.accept(it.leave().error() == Errors.GROUP_ID_NOT_FOUND ? Leave.GRANTED
                     : refusal.isRefusal() ? new Leave(refusal.error(), refusal.why()) : it.leave());

@@ -117,25 +117,27 @@ public final class ShareStateMessages {
     /// @param answers one for each of the request's [#questions]
     public static Response response(Request request, Iterator<StateAnswer> answers) {
         return switch (request) {
-            case InitializeShareGroupStateRequest it -> new InitializeShareGroupStateResponse(map(it.topics(), topic ->
-                    new InitializeShareGroupStateResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, a) ->
-                            new InitializeShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
-            case WriteShareGroupStateRequest it -> new WriteShareGroupStateResponse(map(it.topics(), topic ->
-                    new WriteShareGroupStateResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, a) ->
-                            new WriteShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
-            case DeleteShareGroupStateRequest it -> new DeleteShareGroupStateResponse(map(it.topics(), topic ->
-                    new DeleteShareGroupStateResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, a) ->
-                            new DeleteShareGroupStateResponse.Partition(row.partition(), a.error(), a.why())))));
-            case ReadShareGroupStateRequest it -> new ReadShareGroupStateResponse(map(it.topics(), topic ->
-                    new ReadShareGroupStateResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, a) -> whole(row.partition(), a)))));
+            case InitializeShareGroupStateRequest it -> new InitializeShareGroupStateResponse(map(it.topics(),
+                    topic -> new InitializeShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers,
+                                    (row, answer) -> new InitializeShareGroupStateResponse.Partition(
+                                            row.partition(), answer.error(), answer.why())))));
+            case WriteShareGroupStateRequest it -> new WriteShareGroupStateResponse(map(it.topics(),
+                    topic -> new WriteShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers,
+                                    (row, answer) -> new WriteShareGroupStateResponse.Partition(
+                                            row.partition(), answer.error(), answer.why())))));
+            case DeleteShareGroupStateRequest it -> new DeleteShareGroupStateResponse(map(it.topics(),
+                    topic -> new DeleteShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers,
+                                    (row, answer) -> new DeleteShareGroupStateResponse.Partition(
+                                            row.partition(), answer.error(), answer.why())))));
+            case ReadShareGroupStateRequest it -> new ReadShareGroupStateResponse(map(it.topics(),
+                    topic -> new ReadShareGroupStateResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, answer) -> whole(row.partition(), answer)))));
             case ReadShareGroupStateSummaryRequest it -> new ReadShareGroupStateSummaryResponse(map(it.topics(),
-                    topic ->
-                    new ReadShareGroupStateSummaryResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, a) -> summary(row.partition(), a)))));
+                    topic -> new ReadShareGroupStateSummaryResponse.Topic(topic.topicId(),
+                            rows(topic.partitions(), answers, (row, answer) -> summary(row.partition(), answer)))));
             default -> throw new AssertionError(request.api());
         };
     }

@@ -43,7 +43,7 @@ public final class Group {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
-            var share = ShareGroupCommands.find(cluster, name);
+            var share = cluster.admin().groups().shares().find(name);
             if (share != null) return ShareGroupCommands.describe(terminal, cluster, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             List<GroupRow> rows = GroupRow.of(cluster, group);
@@ -102,7 +102,7 @@ public final class Group {
     private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span span) {
         Admin admin = cluster.admin();
         Groups groups = admin.groups();
-        boolean isShared = ShareGroupCommands.find(cluster, name) != null;
+        boolean isShared = cluster.admin().groups().shares().find(name) != null;
         Map<TopicPartition, Long> now = offsets(cluster, name, isShared);
         var partitions = new ArrayList<TopicPartition>();
         for (String topic : given.all("--topic")) partitions.addAll(admin.partitions(topic));
@@ -125,9 +125,10 @@ public final class Group {
     }
 
     private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {
-        if (isShared) return ShareGroupCommands.starts(cluster, name);
+        Groups groups = cluster.admin().groups();
         var offsets = new TreeMap<TopicPartition, Long>();
-        cluster.admin().groups().committed(name).forEach((each, at) -> offsets.put(each, at.offset()));
+        (isShared ? groups.shares().starts(name) : groups.committed(name))
+                .forEach((each, at) -> offsets.put(each, at.offset()));
         return offsets;
     }
 
@@ -138,7 +139,7 @@ public final class Group {
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
             Groups groups = cluster.admin().groups();
-            boolean isShared = ShareGroupCommands.find(cluster, name) != null;
+            boolean isShared = cluster.admin().groups().shares().find(name) != null;
             int count = offsets(cluster, name, isShared).size();
             if (!isShared) groups.describe(name);
             if (!Session.isConfirmed(terminal, given, "deletes group " + name + " with its " + count + " offsets")) {

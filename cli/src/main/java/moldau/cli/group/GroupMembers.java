@@ -20,7 +20,7 @@ final class GroupMembers {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
-            var share = ShareGroupCommands.find(cluster, name);
+            var share = cluster.admin().groups().shares().find(name);
             if (share != null) return ShareGroupCommands.members(terminal, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             if (given.get("-o", "").equals("json")) {

@@ -1,42 +1,18 @@
 package moldau.cli.group;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
-import moldau.wire.Errors;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// What `moldau group describe` and `moldau group members` show of a share group.
 final class ShareGroupCommands {
     private ShareGroupCommands() {}
-
-    /// @return null if `name` is no share group
-    static ShareGroupDescribeResponse.Group find(ClusterClients cluster, String name) {
-        try {
-            return cluster.admin().groups().shares().describe(name, false);
-        } catch (Refused refused) {
-            if (refused.code() == Errors.GROUP_ID_NOT_FOUND
-                    || refused.code() == Errors.UNSUPPORTED_VERSION) return null;
-            throw refused;
-        }
-    }
-
-    /// Where it is in the partitions with which it has begun.
-    static Map<TopicPartition, Long> starts(ClusterClients cluster, String name) {
-        var starts = new TreeMap<TopicPartition, Long>();
-        cluster.admin().groups().shares().offsets(name, null).forEach((each, standing) -> {
-            if (standing.start() >= 0) starts.put(each, standing.start());
-        });
-        return starts;
-    }
 
     static int describe(Terminal terminal, ClusterClients cluster, ShareGroupDescribeResponse.Group group,
             boolean isJson) {

@@ -10,10 +10,13 @@ import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.console.http.Call;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
+import moldau.wire.message.ShareGroupDescribeResponse;
 import tools.jackson.core.JsonGenerator;
 
 /// Groups: how far behind each is, who reads what in one, and moving it elsewhere.
@@ -67,8 +70,10 @@ final class GroupApi {
     private void describe(Call call) throws IOException {
         String name = call.part("group");
         Admin admin = cluster.admin();
-        GroupDescription group = admin.groups().describe(name);
-        Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(name);
+        var share = admin.groups().shares().find(name);
+        GroupDescription group = share == null ? admin.groups().describe(name) : asConsumers(share);
+        Map<TopicPartition, Groups.Committed> committed =
+                share == null ? admin.groups().committed(name) : admin.groups().shares().starts(name);
         var owners = new HashMap<TopicPartition, String>();
         var all = new TreeSet<>(committed.keySet());
         for (GroupDescription.Member member : group.members()) {
@@ -119,17 +124,30 @@ final class GroupApi {
         });
     }
 
+    /// The page is the same for a share group, though a partition shows only one of its members.
+    private static GroupDescription asConsumers(ShareGroupDescribeResponse.Group group) {
+        List<GroupDescription.Member> members = group.members().stream()
+                .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),
+                        GroupDescription.Speaks.UNTOLD, each.memberEpoch(), each.subscribedTopicNames(), "",
+                        List.copyOf(ShareGroups.assigned(each)), List.of()))
+                .toList();
+        return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
+                group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);
+    }
+
     /// `{"to": "start" | "end" | "time" | "by", "at": ms, "by": -100, "dry": true}`: where every
     /// partition would go, and unless it is a dry run, there it goes.
     private void reset(Call call) throws IOException {
         String name = call.part("group");
         Given given = Given.of(call.body());
         Groups groups = cluster.admin().groups();
-        Map<TopicPartition, Groups.Committed> now = groups.committed(name);
+        boolean isShared = groups.shares().find(name) != null;
+        Map<TopicPartition, Groups.Committed> now = isShared ? groups.shares().starts(name) : groups.committed(name);
         if (now.isEmpty()) throw new Refusal(409, "group " + name + " has read nothing yet");
         Map<TopicPartition, Long> then = places(now, given);
         if (!given.flag("dry")) {
-            groups.commit(name, then);
+            if (!isShared) groups.commit(name, then);
+            else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
             views.forget();
         }
         call.json(json -> {

@@ -219,6 +219,10 @@ class ShareConsumerCallsTest {
         queue("lines", "a", "b", "c");
         assertEquals("a\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "-n", "1"));
         assertTrue(moldau("group", "describe", "people").startsWith("people: Empty, members 0, lag 2, share group"));
+        try (var plain = moldau.client.Admin.open(Map.of("bootstrap.servers", node.address()))) {
+            assertEquals(1, plain.groups().progressAt(1).stream().filter(it -> it.group().groupId().equals("people"))
+                    .findFirst().orElseThrow().committed().get(new TopicPartition("lines", 0)).offset());
+        }
         assertEquals("b\nc\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "--exit"));
         moldau("group", "reset", "people", "--to", "-1", "--yes");
         assertEquals("c\n", moldau("consume", "lines", "--share", "people", "--exit"));

@@ -1,5 +1,6 @@
 package moldau.trials.node;
 
+import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,6 +33,7 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -128,6 +130,19 @@ class AccessTest {
             var open = admin.describeTopics(List.of("open"), new DescribeTopicsOptions()
                     .includeAuthorizedOperations(true)).allTopicNames().get().get("open");
             assertEquals(Set.of(AclOperation.READ, AclOperation.DESCRIBE), open.authorizedOperations());
+        }
+    }
+
+    @Test
+    void aShareFetchGetsNothingOfATopicThatMayNotBeRead() throws Exception {
+        var request = new ShareFetchRequestData().setGroupId("readers").setMemberId("m").setMaxRecords(1);
+        var topic = new ShareFetchRequestData.FetchTopic().setTopicId(secretId);
+        topic.partitions().add(new ShareFetchRequestData.FetchPartition());
+        request.topics().add(topic);
+        try (var wire = new Wire(node.port())) {
+            assertEquals(Set.of("NONE", "TOPIC_AUTHORIZATION_FAILED"),
+                    wire.ask(ApiKeys.SHARE_FETCH, (short) 1, request).errorCounts().keySet().stream()
+                            .map(Enum::name).collect(Collectors.toSet()));
         }
     }
 
