@@ -106,9 +106,9 @@ public final class BrokerApis {
         table.put(Api.LIST_TRANSACTIONS, transactions::list);
     }
 
-    private static ShareGroups shares(Map<Api, Handler> table, Parts parts, GroupRouting routing) {
+    private static ShareGroupApis shares(Map<Api, Handler> table, Parts parts, GroupRouting routing) {
         ShareLoop[] loops = parts.each(Local::shares, ShareLoop[]::new);
-        var groups = new ShareGroups(routing, parts.shards(), loops);
+        var groups = new ShareGroupApis(routing, parts.shards(), loops);
         table.put(Api.SHARE_GROUP_HEARTBEAT, groups::heartbeat);
         table.put(Api.SHARE_GROUP_DESCRIBE, groups::describe);
         table.put(Api.INITIALIZE_SHARE_GROUP_STATE, groups::state);

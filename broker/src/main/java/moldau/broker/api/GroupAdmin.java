@@ -18,9 +18,9 @@ import moldau.wire.message.ListGroupsResponse;
 /// What administrators ask of groups: describe, list, delete (behaviours 140, 141, 150).
 final class GroupAdmin {
     private final GroupRouting routing;
-    private final ShareGroups shares;
+    private final ShareGroupApis shares;
 
-    GroupAdmin(GroupRouting routing, ShareGroups shares) {
+    GroupAdmin(GroupRouting routing, ShareGroupApis shares) {
         this.routing = routing;
         this.shares = shares;
     }

@@ -185,7 +185,7 @@ final class ShareFetches {
 
     private Objection check(Request request, String group, String member) {
         if (image(request).feature(Features.SHARE) == 0) return new Objection(Errors.UNSUPPORTED_VERSION,
-                ShareGroups.OFF);
+                ShareGroupApis.OFF);
         return group == null || group.isEmpty() || !ShareMembers.isMemberId(member)
                 ? new Objection(Errors.INVALID_REQUEST, "It takes a group, and a member id of 1 to 36 characters.")
                 : null;

@@ -31,12 +31,12 @@ import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 
 /// What administrators ask about how far share groups are: describe, alter, delete (KIP-932, KIP-1226).
 final class ShareGroupOffsets {
-    private final ShareGroups groups;
+    private final ShareGroupApis groups;
     private final GroupRouting routing;
     private final Shards shards;
     private final ShareLoop[] loops;
 
-    ShareGroupOffsets(ShareGroups groups, GroupRouting routing, Shards shards, ShareLoop[] loops) {
+    ShareGroupOffsets(ShareGroupApis groups, GroupRouting routing, Shards shards, ShareLoop[] loops) {
         this.groups = groups;
         this.routing = routing;
         this.shards = shards;
@@ -52,7 +52,7 @@ final class ShareGroupOffsets {
             Consumer<Leave> refuse = it -> slot.put(
                     new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.of(), it.error(), it.why()));
             if (!groups.areServed(request)) {
-                refuse.accept(new Leave(Errors.UNSUPPORTED_VERSION, ShareGroups.OFF));
+                refuse.accept(new Leave(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
                 continue;
             }
             routing.<ShareErrands<Leave>>ask(request, asked.groupId(),
@@ -143,7 +143,7 @@ final class ShareGroupOffsets {
     }
 
     private static AlterShareGroupOffsetsResponse.Topic altered(
-            ClusterImage image, AlterShareGroupOffsetsRequest.Topic topic, ShareGroups.Outcome outcome) {
+            ClusterImage image, AlterShareGroupOffsetsRequest.Topic topic, ShareGroupApis.Outcome outcome) {
         Uuid id = id(image, topic.topicName());
         StateAnswer ofTopic = outcome.about(key -> key.topicId().equals(id));
         return new AlterShareGroupOffsetsResponse.Topic(topic.topicName(), id, topic.partitions().stream().map(row -> {
@@ -167,7 +167,7 @@ final class ShareGroupOffsets {
     }
 
     private static DeleteShareGroupOffsetsResponse.Topic deleted(ClusterImage image, String name,
-            ShareGroups.Outcome outcome) {
+            ShareGroupApis.Outcome outcome) {
         Uuid id = id(image, name);
         StateAnswer it = outcome.questions().stream().anyMatch(question -> question.key().topicId().equals(id))
                 ? outcome.about(key -> key.topicId().equals(id))
@@ -178,9 +178,9 @@ final class ShareGroupOffsets {
 
     private void change(
             Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
-            Consumer<ShareGroups.Outcome> done) {
+            Consumer<ShareGroupApis.Outcome> done) {
         if (groups.areServed(request)) groups.change(request, group, question, done);
-        else done.accept(ShareGroups.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroups.OFF));
+        else done.accept(ShareGroupApis.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
     }
 
     private static Uuid id(ClusterImage image, String name) {

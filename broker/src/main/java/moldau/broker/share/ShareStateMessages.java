@@ -43,11 +43,7 @@ public final class ShareStateMessages {
                     new ReadShareGroupStateRequest.Topic(topic, List.of(
                             new ReadShareGroupStateRequest.Partition(index, it.leaderEpoch())))));
             case StateQuestion.Write it -> new WriteShareGroupStateRequest(group, List.of(
-                    new WriteShareGroupStateRequest.Topic(topic, List.of(new WriteShareGroupStateRequest.Partition(
-                            index, it.stateEpoch(), it.leaderEpoch(), it.change().start(), it.change().finished(),
-                            map(it.change().batches(), batch -> new WriteShareGroupStateRequest.StateBatch(
-                                    batch.first(), batch.last(), batch.state().code(),
-                                            (short) batch.deliveries())))))));
+                    new WriteShareGroupStateRequest.Topic(topic, List.of(written(it)))));
             case StateQuestion.Summarize _ -> new ReadShareGroupStateSummaryRequest(group, List.of(
                     new ReadShareGroupStateSummaryRequest.Topic(topic, List.of(
                             new ReadShareGroupStateSummaryRequest.Partition(index, 0)))));
@@ -67,10 +63,7 @@ public final class ShareStateMessages {
             case DeleteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
             case ReadShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0,
-                            new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, map(row.stateBatches(), b ->
-                                    StateBatch.of(b.firstOffset(), b.lastOffset(), b.deliveryState(),
-                                            b.deliveryCount())))));
+                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0, stored(row)));
             case ReadShareGroupStateSummaryResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
                             row.leaderEpoch(),
@@ -92,19 +85,13 @@ public final class ShareStateMessages {
         var all = new ArrayList<StateQuestion>();
         switch (request) {
             case InitializeShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Initialize(
-                            key(it.groupId(), topic.topicId(), row.partition()), row.stateEpoch(),
-                                    row.startOffset()))));
+                    all.add(new StateQuestion.Initialize(key(it.groupId(), topic.topicId(), row.partition()),
+                            row.stateEpoch(), row.startOffset()))));
             case ReadShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
                     all.add(new StateQuestion.Read(key(it.groupId(), topic.topicId(), row.partition()),
                             row.leaderEpoch()))));
             case WriteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Write(
-                            key(it.groupId(), topic.topicId(), row.partition()), row.stateEpoch(), row.leaderEpoch(),
-                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(),
-                                    map(row.stateBatches(), b ->
-                                    StateBatch.of(b.firstOffset(), b.lastOffset(), b.deliveryState(),
-                                            b.deliveryCount())))))));
+                    all.add(write(key(it.groupId(), topic.topicId(), row.partition()), row))));
             case ReadShareGroupStateSummaryRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
                     all.add(new StateQuestion.Summarize(key(it.groupId(), topic.topicId(), row.partition())))));
             case DeleteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
@@ -140,6 +127,25 @@ public final class ShareStateMessages {
                             rows(topic.partitions(), answers, (row, answer) -> summary(row.partition(), answer)))));
             default -> throw new AssertionError(request.api());
         };
+    }
+
+    private static WriteShareGroupStateRequest.Partition written(StateQuestion.Write it) {
+        var batches = map(it.change().batches(), batch -> new WriteShareGroupStateRequest.StateBatch(
+                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()));
+        return new WriteShareGroupStateRequest.Partition(it.key().partition(), it.stateEpoch(), it.leaderEpoch(),
+                it.change().start(), it.change().finished(), batches);
+    }
+
+    private static StateQuestion write(SharePartitionKey key, WriteShareGroupStateRequest.Partition row) {
+        var batches = map(row.stateBatches(),
+                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount()));
+        return new StateQuestion.Write(key, row.stateEpoch(), row.leaderEpoch(),
+                new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), batches));
+    }
+
+    private static ShareProgress stored(ReadShareGroupStateResponse.Partition row) {
+        return new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, map(row.stateBatches(),
+                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount())));
     }
 
     private static ReadShareGroupStateResponse.Partition whole(int index, StateAnswer it) {

@@ -24,7 +24,7 @@ import moldau.wire.message.ShareGroupHeartbeatResponse;
 
 /// Share groups (KIP-932) at their group coordinator: heartbeats and descriptions, and the errands that it sends to
 /// share coordinators. They are served where `share.version` is 1 or more.
-final class ShareGroups {
+final class ShareGroupApis {
     static final String OFF =
             "Share groups are off: kafka-features.sh upgrade --feature share.version=1 turns them on.";
 
@@ -49,7 +49,7 @@ final class ShareGroups {
         }
     }
 
-    ShareGroups(GroupRouting routing, Shards shards, ShareLoop[] loops) {
+    ShareGroupApis(GroupRouting routing, Shards shards, ShareLoop[] loops) {
         this.routing = routing;
         this.shards = shards;
         this.loops = loops;
