@@ -14,5 +14,7 @@
 ///                 run                               RecordSender  TaskCommitter: caches emptied, records
 ///                                                                 acknowledged, offsets committed, stores synced
 ///   showing       http                       stores as JSON
+///                 metrics                    what all of them count
+///   talking       clients                    the producers and consumers of an instance
 /// ```
 package moldau.streams.engine;

@@ -57,6 +57,31 @@ class TaskLayoutTest {
     }
 
     @Test
+    void subTopologiesMayWriteToEachOther() {
+        Topology topology = new Topology().addSource("left", "left").addSource("answers", "answers")
+                .addSink("ask", "questions", "left", "answers")
+                .addSource("right", "right").addSource("questions", "questions")
+                .addSink("answer", "answers", "right", "questions");
+        topology.blueprint().repartitionTopic("questions", null).repartitionTopic("answers", null)
+                .copartition(List.of("left", "answers")).copartition(List.of("right", "questions"));
+
+        TaskLayout layout = layout(topology, Map.of("left", 2, "right", 5));
+
+        assertEquals(2, layout.partitions("app-answers"));
+        assertEquals(5, layout.partitions("app-questions"));
+    }
+
+    @Test
+    void topicsThatAreJoinedByWayOfAThirdGetTheSameNumber() {
+        Topology topology = twoSteps(null).addSink("too", "by-page", "clicks").addSource("by-page", "by-page")
+                .addSink("more", "more", "by-page", "by-user");
+        topology.blueprint().repartitionTopic("by-page", null)
+                .copartition(List.of("by-page", "by-user")).copartition(List.of("by-user", "users"));
+
+        assertEquals(4, layout(topology, Map.of("clicks", 6, "users", 4)).partitions("app-by-page"));
+    }
+
+    @Test
     void whatCannotBeJoinedIsRefused() {
         Topology topology = twoSteps(3);
         topology.blueprint().copartition(List.of("by-user", "users"));

@@ -1,0 +1,285 @@
+package moldau.trials.streams;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import moldau.client.common.metrics.Sensor;
+import moldau.streams.KafkaClientSupplier;
+import moldau.streams.KafkaStreams;
+import moldau.streams.StoreQueryParameters;
+import moldau.streams.StreamsBuilder;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.errors.MissingSourceTopicException;
+import moldau.streams.errors.TaskAssignmentException;
+import moldau.streams.kstream.Consumed;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.TaskId;
+import moldau.streams.processor.assignment.ApplicationState;
+import moldau.streams.processor.assignment.KafkaStreamsAssignment;
+import moldau.streams.processor.assignment.TaskAssignor;
+import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
+import moldau.streams.state.QueryableStoreTypes;
+import moldau.streams.state.Stores;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import moldau.client.common.metrics.Sensor.RecordingLevel;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.Record;
+import moldau.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
+
+/// What an instance does when its cluster changes, its program fails, or its program wants a say.
+class InstanceLifeTest {
+    @TempDir
+    static Path home;
+
+    private static Lab lab;
+    private static int instanceCount;
+
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final List<KafkaStreams> instances = new ArrayList<>();
+
+    @BeforeAll
+    static void startNode() {
+        lab = Lab.ours(home);
+    }
+
+    @AfterAll
+    static void stopNode() throws Exception {
+        lab.close();
+    }
+
+    @AfterEach
+    void closeInstances() {
+        for (KafkaStreams each : instances) assertTrue(each.close(Lab.PATIENCE));
+    }
+
+    private KafkaStreams made(KafkaStreams streams) {
+        instances.add(streams);
+        streams.setUncaughtExceptionHandler(thrown -> {
+            failure.complete(thrown);
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        return streams;
+    }
+
+    private KafkaStreams started(StreamsBuilder builder, Properties settings) {
+        KafkaStreams streams = made(new KafkaStreams(builder.build(settings), settings));
+        streams.start();
+        return streams;
+    }
+
+    /// Copies the new topic NAME to NAME-out.
+    private static StreamsBuilder copying(String name, int partitions) {
+        lab.create(name, partitions);
+        lab.create(name + "-out", 1);
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(name).to(name + "-out");
+        return builder;
+    }
+
+    private static Properties settings(String application, String... more) {
+        Properties settings = lab.settings(application, application + instanceCount++);
+        for (int i = 0; i < more.length; i += 2) settings.put(more[i], more[i + 1]);
+        return settings;
+    }
+
+    private static int activeTasks(KafkaStreams streams) {
+        return streams.metadataForLocalThreads().stream().mapToInt(each -> each.activeTasks().size()).sum();
+    }
+
+    private static String stored(KafkaStreams streams, String store, String key) {
+        try {
+            return streams.store(StoreQueryParameters.fromNameAndType(
+                    store, QueryableStoreTypes.<String, String>keyValueStore()).enableStaleStores()).get(key);
+        } catch (InvalidStateStoreException notYet) {
+            return null;
+        }
+    }
+
+    @Test
+    void topicsThatGrowOrGoAreNoticedBetweenRebalances() throws Exception {
+        KafkaStreams grown = started(copying("grown", 1), settings("grown"));
+        Lab.untilRunning(started(copying("gone", 1), settings("gone")));
+        Lab.untilRunning(grown);
+
+        lab.admin().createPartitions("grown", 3, null);
+        lab.admin().deleteTopic("gone");
+
+        Lab.until("reading the new partitions", () -> activeTasks(grown) == 3);
+        assertInstanceOf(MissingSourceTopicException.class, failure.get(Lab.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    @Test
+    void copiesFollowAnInputThatIsTheirChangelog() throws Exception {
+        lab.create("prices", 1);
+        for (int i = 0; i < 2; i++) {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.table("prices", Materialized.as(Stores.inMemoryKeyValueStore("prices")));
+            started(builder, settings("copies", "topology.optimization", "all", "num.standby.replicas", "1"));
+        }
+        Lab.until("on standby", () -> instances.stream().flatMap(each -> each.metadataForLocalThreads().stream())
+                .anyMatch(each -> !each.standbyTasks().isEmpty()));
+
+        lab.write("prices", "tea=3");
+
+        Lab.until("in both", () -> instances.stream().allMatch(each -> "3".equals(stored(each, "prices", "tea"))));
+    }
+
+    @Test
+    void errorsInTheLastCommitAndInClosingDoNotHoldCloseUp() throws Exception {
+        lab.create("last", 1);
+        lab.write("last", "a=1");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("last").groupByKey().reduce(String::concat, Materialized.as("held")).toStream()
+                .process(() -> new Processor<String, String, Void, Void>() {
+                    @Override
+                    public void process(Record<String, String> record) {
+                        throw new AssertionError("in the commit");
+                    }
+
+                    @Override
+                    public void close() {
+                        throw new AssertionError("in closing");
+                    }
+                });
+        KafkaStreams streams = started(builder, settings("last", "commit.interval.ms", "600000"));
+        Lab.until("held back", () -> stored(streams, "held", "a") != null);
+
+        assertTrue(streams.close(Lab.PATIENCE));
+
+        assertEquals(Map.of(), lab.admin().groups().committed("last"));
+        // It was the only instance, so a successor does not wait for it, with or without its state.
+        assertEquals(List.of(), lab.admin().groups().participants("last").all());
+    }
+
+    @Test
+    void aRemovedThreadHasGoneAndAnInstanceWithoutThreadsCloses() throws Exception {
+        KafkaStreams streams = started(copying("threads", 2), settings("threads", "num.stream.threads", "2"));
+        Lab.untilRunning(streams);
+
+        streams.removeStreamThread().orElseThrow();
+        assertEquals(1, streams.metadataForLocalThreads().size());
+        Lab.until("taken over", () -> activeTasks(streams) == 2);
+        streams.removeStreamThread().orElseThrow();
+
+        assertEquals(Optional.empty(), streams.removeStreamThread());
+    }
+
+    @Test
+    void startThrowsIfAGlobalStoreCannotBeFilled() throws Exception {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable("nowhere");
+        KafkaStreams streams = made(new KafkaStreams(builder.build(), settings("unfilled")));
+
+        assertThrows(MissingSourceTopicException.class, streams::start);
+
+        Lab.until("ended", () -> streams.state() == KafkaStreams.State.ERROR);
+    }
+
+    @Test
+    void aGlobalStoreOnDiskGoesOnWhereItWas() {
+        lab.create("rates", 2);
+        Properties settings = settings("rates");
+        List<Object> read = new CopyOnWriteArrayList<>();
+        for (String key : List.of("eur", "usd")) {
+            lab.write("rates", key + "=1");
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.globalTable("rates", Consumed.<String, String>with((record, _) -> {
+                read.add(record.key());
+                return 0;
+            }), Materialized.as(Stores.persistentTimestampedKeyValueStore("rates")));
+            try (KafkaStreams streams = started(builder, settings)) {
+                assertEquals("1", stored(streams, "rates", "eur"));
+            }
+        }
+        assertEquals(List.of("eur", "usd"), read);
+    }
+
+    @Test
+    void theClientsOfASupplierDoTheWork() {
+        StreamsBuilder builder = copying("supplied", 2);
+        Set<Object> names = ConcurrentHashMap.newKeySet();
+        KafkaClientSupplier supplier = new DefaultKafkaClientSupplier() {
+            @Override
+            public moldau.client.producer.Producer<byte[], byte[]> getProducer(Map<String, Object> config) {
+                names.add(config.get("client.id"));
+                return super.getProducer(config);
+            }
+        };
+        Properties settings = settings("supplied", "client.id", "mine", "processing.guarantee", "exactly_once_v2");
+        made(new KafkaStreams(builder.build(), settings, supplier)).start();
+
+        lab.write("supplied", "a=1");
+
+        assertEquals(List.of("a=1"), lab.read("supplied-out", 1));
+        assertEquals(Set.of("mine-StreamThread-1-producer"), names);
+    }
+
+    /// Runs the tasks of partition 0 only.
+    public static final class FirstOnly implements TaskAssignor {
+        @Override
+        public TaskAssignment assign(ApplicationState state) {
+            return new TaskAssignment(state.kafkaStreamsStates(true).keySet().stream().map(each ->
+                    KafkaStreamsAssignment.of(
+                            each, Set.of(new AssignedTask(new TaskId(0, 0), AssignedTask.Type.ACTIVE)))).toList());
+        }
+    }
+
+    @Test
+    void anAssignorOfTheProgramIsObeyedAndItsMistakesAreNamed() throws Exception {
+        StreamsBuilder builder = copying("assigned", 3);
+        KafkaStreams one = started(builder, settings("assigned", "task.assignor.class", FirstOnly.class.getName()));
+        Lab.untilRunning(one);
+        assertEquals(1, activeTasks(one));
+
+        started(builder, settings("assigned", "task.assignor.class", FirstOnly.class.getName()));
+
+        assertInstanceOf(TaskAssignmentException.class, failure.get(Lab.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    @Test
+    void metricsCountWhatWasDoneAndGoWithTheInstance() throws Exception {
+        StreamsBuilder builder = copying("counted", 1);
+        builder.stream("counted").process(() -> new Processor<Object, Object, Void, Void>() {
+            private Sensor sensor;
+
+            @Override
+            public void init(ProcessorContext<Void, Void> context) {
+                sensor = context.metrics().addRateTotalSensor("shop", "till", "sale", RecordingLevel.INFO);
+            }
+
+            @Override
+            public void process(Record<Object, Object> record) {
+                sensor.record();
+            }
+        });
+        KafkaStreams streams = started(builder, settings("counted"));
+
+        lab.write("counted", "a=1", "b=22");
+
+        Map<String, Double> expected = Map.of("stream-thread-metrics process-total", 2.0,
+                "stream-topic-metrics bytes-produced-total", 5.0, "stream-shop-metrics sale-total", 2.0,
+                "producer-metrics record-send-total", 2.0);
+        Lab.until("counted", () -> streams.metrics().values().stream().filter(each -> each.metricValue().equals(
+                expected.get(each.metricName().group() + " " + each.metricName().name()))).count() == expected.size());
+        streams.close();
+        assertEquals(Map.of(), streams.metrics());
+    }
+}
