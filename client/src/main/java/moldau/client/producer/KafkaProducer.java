@@ -207,6 +207,11 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     /// @throws IllegalStateException if the producer is closed, or has a `transactional.id` and no open transaction
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
+        if (record == null) {
+            var why = new NullPointerException("There is no record to send");
+            if (interceptors != null) interceptors.told(null, why, new RecordHeaders());
+            throw why;
+        }
         ProducerRecord<K, V> sent = interceptors == null ? record : interceptors.sending(record);
         Headers headers = sent.headers();
         String topic = sent.topic();
