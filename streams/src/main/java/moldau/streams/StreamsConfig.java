@@ -349,6 +349,42 @@ public class StreamsConfig extends AbstractConfig {
         return settings;
     }
 
+    // These seven were released as members of this class, and stay that.
+    @Override
+    public Map<String, Object> originals() {
+        return super.originals();
+    }
+
+    @Override
+    public Map<String, Object> originalsWithPrefix(String prefix) {
+        return super.originalsWithPrefix(prefix);
+    }
+
+    @Override
+    public String getString(String key) {
+        return super.getString(key);
+    }
+
+    @Override
+    public Integer getInt(String key) {
+        return super.getInt(key);
+    }
+
+    @Override
+    public Long getLong(String key) {
+        return super.getLong(key);
+    }
+
+    @Override
+    public Boolean getBoolean(String key) {
+        return super.getBoolean(key);
+    }
+
+    @Override
+    public List<String> getList(String key) {
+        return super.getList(key);
+    }
+
     /// What processors and stores are shown: all that was given, and the defaults of the rest.
     public Map<String, Object> appConfigs() {
         Map<String, Object> all = new HashMap<>(originals());

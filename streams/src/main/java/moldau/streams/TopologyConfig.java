@@ -114,6 +114,12 @@ public final class TopologyConfig extends AbstractConfig {
         return all;
     }
 
+    /// The application's settings with the topology's own above them.
+    @Override
+    public Map<String, Object> originals() {
+        return super.originals();
+    }
+
     public boolean isNamedTopology() {
         return topologyName != null;
     }

@@ -79,8 +79,7 @@ class OfferedMembersTest {
 
     private static boolean isOffered(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getEnclosingClass()) {
-            if (!Modifier.isPublic(each.getModifiers()) || each.isAnonymousClass()
-                    ) {
+            if (!Modifier.isPublic(each.getModifiers()) || each.isAnonymousClass()) {
                 return false;
             }
         }

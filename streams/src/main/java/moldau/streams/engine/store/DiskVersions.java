@@ -230,8 +230,8 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
         return null;
     }
 
-    /// All versions of a key that were valid at some moment between both times, oldest first. Of a time before the history
-    /// only the latest version is known.
+    /// All versions of a key that were valid at some moment between both times, oldest first. Of a time before
+    /// the history only the latest version is known.
     List<VersionedRecord<byte[]>> versions(Bytes key, long from, long to) {
         List<VersionedRecord<byte[]>> found = new ArrayList<>();
         for (long segment : to < observedMs - historyMs ? Set.<Long>of() : segments) {
