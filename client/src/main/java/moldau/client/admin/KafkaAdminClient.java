@@ -31,7 +31,7 @@ import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
-/// [Admin] on top of the client whose calls block. The calls are in classes by their subject, and [Questions] runs them.
+/// [Admin] on top of the client whose calls block. The calls are in classes by subject; [Questions] runs them.
 public class KafkaAdminClient extends AdminClient {
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 

@@ -20,7 +20,7 @@ import moldau.client.common.config.types.Password;
 /// The settings that something has: their names, types, defaults and limits.
 ///
 /// ```java
-/// ConfigDef definition = new ConfigDef().define("retries", Type.INT, 3, Range.atLeast(0), Importance.LOW, "How often.");
+/// var definition = new ConfigDef().define("retries", Type.INT, 3, Range.atLeast(0), Importance.LOW, "How often.");
 /// int retries = new AbstractConfig(definition, properties).getInt("retries");
 /// ```
 public class ConfigDef {

@@ -3,8 +3,6 @@ package moldau.client.common.config;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import moldau.client.common.KafkaException;
-import moldau.client.common.config.ConfigDef;
-import moldau.client.common.config.ConfigException;
 import org.slf4j.LoggerFactory;
 
 /// A class that a program names in its own settings: a serde, a handler. Only clients and streams
