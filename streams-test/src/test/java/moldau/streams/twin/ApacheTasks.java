@@ -253,9 +253,7 @@ final class ApacheTasks implements AutoCloseable {
             int equals = each.lastIndexOf('=');
             headers.add(each.substring(0, equals), TopicRecord.bytes(each.substring(equals + 1)));
         }
-        // Buffers are logged by the wall clock, which is decades ahead of these records.
-        long timestampMs = record.isOfBuffer() ? 0 : record.timestampMs();
-        return new ConsumerRecord<>(record.topic(), record.partition(), offset, timestampMs,
+        return new ConsumerRecord<>(record.topic(), record.partition(), offset, record.timestampMs(),
                 TimestampType.CREATE_TIME, -1, -1, TopicRecord.bytes(record.key()), TopicRecord.bytes(record.value()),
                 headers, Optional.empty());
     }

@@ -154,7 +154,11 @@ class RandomClusterTest {
         while (true) {
             long seed = random.nextLong();
             try {
-                if (new RandomProgram().apply(seed, settings).get(2).toString().contains(step)) return seed;
+                String text = new RandomProgram().apply(seed, settings).get(2).toString();
+                // Once restored, Apache's join with a grace period never gives out the records that waited, and
+                // lets none wait any more. Ours does both.
+                boolean hasGrace = text.contains("with a versioned table") && text.contains("\njoin with table");
+                if (text.contains(step) && !hasGrace) return seed;
             } catch (RuntimeException refused) {
                 // That both libraries refuse the same programs is for RandomRunTest to show.
             }

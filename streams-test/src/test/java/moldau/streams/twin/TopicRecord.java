@@ -22,7 +22,7 @@ record TopicRecord(String topic, int partition, String key, String value, long t
 
     /// Buffers are logged when the task commits, so only what they end with can be compared.
     boolean isOfBuffer() {
-        return isOfChangelog() && topic.matches(".*(SUPPRESS|late).*");
+        return isOfChangelog() && topic.contains("SUPPRESS");
     }
 
     @Override

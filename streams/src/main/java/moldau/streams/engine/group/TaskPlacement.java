@@ -15,7 +15,7 @@ import moldau.streams.processor.TaskId;
 ///
 /// Each instance gets its share by the number of its threads, and keeps of what it has as much as
 /// fits. A task whose state would have to be fetched first stays where it is up to date; its new
-/// instance gets a standby to warm up, and the group shares out again later.
+/// instance gets a standby to warm up, and the group rebalances again later.
 final class TaskPlacement {
     private final List<AssignableTask> stateful = new ArrayList<>();
     private final List<AssignableTask> stateless = new ArrayList<>();
@@ -43,7 +43,7 @@ final class TaskPlacement {
         return instances;
     }
 
-    /// Whether all tasks are where they are to stay. Else the group is to share out again once state
+    /// Whether all tasks are where they are to stay. Else the group is to rebalance again once state
     /// has warmed up.
     boolean isSettled() {
         return isSettled;

@@ -22,7 +22,7 @@ import moldau.wire.WireWriter;
 /// @param activeByHost the input partitions of running tasks by instance, for queries
 /// @param standbyByHost the same of standby tasks
 /// @param error [#NONE] or what ends the thread or the instance
-/// @param nextRebalanceMs [#NEVER], [#AT_ONCE], or the time since 1970 at which to share out anew
+/// @param nextRebalanceMs [#NEVER], [#AT_ONCE], or the time since 1970 at which to rebalance
 public record ThreadAssignment(int version, int latestVersion, List<TaskId> active,
         Map<TaskId, Set<TopicPartition>> standby, Map<HostInfo, Set<TopicPartition>> activeByHost,
         Map<HostInfo, Set<TopicPartition>> standbyByHost, int error, long nextRebalanceMs) {

@@ -56,7 +56,9 @@ public final class TaskMeters implements AutoCloseable {
             records++;
             bytes += (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
             if (headers == null) return;
-            for (var each : headers) bytes += each.key().length() + (each.value() == null ? 0 : each.value().length);
+            for (var each : headers.toArray()) {
+                bytes += each.key().length() + (each.value() == null ? 0 : each.value().length);
+            }
         }
     }
 

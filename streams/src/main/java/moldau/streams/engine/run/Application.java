@@ -240,7 +240,7 @@ final class Application implements AutoCloseable {
     /// When the group is to look whether state has warmed up.
     long probeAtMs() {
         return world.clock().wallMs()
-                + config.settings().get(StreamsSettings.PROBING_REBALANCE_INTERVAL_MS);
+                + Math.min(TaskLoop.NEVER_MS, config.settings().get(StreamsSettings.PROBING_REBALANCE_INTERVAL_MS));
     }
 
     @Override

@@ -46,7 +46,7 @@ final class GroupLeader {
         this.assignor = application.config().instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
     }
 
-    /// Shares out, whatever happens: what goes wrong is told to all members.
+    /// Assigns, whatever happens: what goes wrong is told to all members.
     Assignor.Plan assign(List<Assignor.Member> members, Map<String, Integer> counts) {
         AssignmentRound round;
         try {
@@ -70,7 +70,7 @@ final class GroupLeader {
         }
     }
 
-    /// Why nobody got anything when this thread shared out last; null if it did not, or it went well.
+    /// Why nobody got anything when this thread assigned last; null if it did not, or it went well.
     RuntimeException failure() {
         return failure;
     }

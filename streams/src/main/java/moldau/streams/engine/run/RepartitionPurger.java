@@ -28,7 +28,8 @@ final class RepartitionPurger {
 
     RepartitionPurger(Application application) {
         this.application = application;
-        this.everyMs = application.config().settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS);
+        this.everyMs = Math.min(TaskLoop.NEVER_MS,
+                application.config().settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS));
         this.nextAtMs = application.world().clock().nowMs() + everyMs;
         for (SubTopology each : application.lastPlan().subTopologies()) {
             topics.addAll(each.repartitionTopics().keySet());

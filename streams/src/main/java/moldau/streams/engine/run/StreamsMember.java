@@ -49,7 +49,7 @@ final class StreamsMember implements Assignor {
         return true;
     }
 
-    /// Has all instances end, with the next sharing out.
+    /// Has all instances end, with the next rebalance.
     void askForTheEnd() {
         error = ThreadAssignment.SHUT_DOWN;
     }
@@ -106,7 +106,7 @@ final class StreamsMember implements Assignor {
                     + " tasks were assigned. All are there now: start the instance again.");
         }
         throw new TaskAssignmentException("The instance that leads the group " + application.id()
-                + " could not share the tasks out; its log says why.");
+                + " could not assign the tasks; its log says why.");
     }
 
     /// Whether the topics have changed since this thread assigned their partitions. It says so once.

@@ -39,7 +39,7 @@ final class TaskCommitter {
     }
 
     /// @param deleted inputs whose topics are gone, for which the group would take no offsets
-    /// @return what was committed; null if the group is just sharing out and takes no commits: the
+    /// @return what was committed; null if the group is just rebalancing and takes no commits: the
     ///     next call does it
     /// @throws TaskMigratedException if the group has gone on without this thread
     Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks, Set<TopicPartition> deleted) {

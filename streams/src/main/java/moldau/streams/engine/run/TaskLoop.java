@@ -44,6 +44,8 @@ final class TaskLoop implements Runnable {
     private static final Duration BESIDE = Duration.ofMillis(20);
     /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
     private static final long TELL_FILLING_MS = 3_000;
+    /// Programs say "never" with the largest number, which cannot be added to a time.
+    static final long NEVER_MS = Long.MAX_VALUE / 2;
     private static final long IDLE_SEND_MS = 5;
     /// That came at once, so that more are likely to wait.
     private static final int MANY_RECORDS = 500;
@@ -94,7 +96,7 @@ final class TaskLoop implements Runnable {
         this.settings = application.config().settings();
         this.clock = application.world().clock();
         this.programClock = application.hooks().wallMs();
-        this.commitMs = application.config().commitIntervalMs();
+        this.commitMs = Math.min(application.config().commitIntervalMs(), NEVER_MS);
         this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
         this.member = new StreamsMember(application, () -> tasks.offsetSums());
