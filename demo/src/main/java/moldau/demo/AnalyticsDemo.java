@@ -3,6 +3,7 @@ package moldau.demo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -27,9 +28,10 @@ public final class AnalyticsDemo implements AutoCloseable {
     private static final int TURNS = 20;
     private static final int PARTITIONS = 4;
 
+    /// @param connection settings by which the cluster is reached, `bootstrap.servers` among them
     /// @param rate page views a second; 0 for none but those of real pages
     /// @param stateDir where the program keeps what it knows of its stores
-    public record Options(String bootstrap, int rate, Path stateDir, String release, Nodes nodes) {}
+    public record Options(Map<String, String> connection, int rate, Path stateDir, String release, Nodes nodes) {}
 
     private final Cluster cluster;
     private final Producer producer;
@@ -40,18 +42,19 @@ public final class AnalyticsDemo implements AutoCloseable {
     private volatile boolean isOver;
 
     private AnalyticsDemo(Options options) throws IOException {
-        sent.add(already(options.bootstrap));
-        cluster = new Cluster(options.bootstrap);
-        producer = Producer.open(Map.of("bootstrap.servers", options.bootstrap, "linger.ms", "20",
-                "client.id", "visitors"));
+        sent.add(already(options.connection));
+        cluster = new Cluster(options::connection, null);
+        var sending = new HashMap<>(Map.of("linger.ms", "20", "client.id", "visitors"));
+        sending.putAll(options.connection);
+        producer = Producer.open(sending);
         var settings = new Properties();
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "site-analytics");
-        settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, options.bootstrap);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, options.stateDir.toString());
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "500");
         // Views go through a topic on their way to the count: who looks on waits for this.
         settings.put(StreamsConfig.producerPrefix("linger.ms"), "10");
         settings.put(StreamsConfig.DEFAULT_DSL_STORE_CONFIG, StreamsConfig.IN_MEMORY);
+        settings.putAll(options.connection);
         streams = new KafkaStreams(SiteAnalytics.topology(), settings);
         Routes routes = Apis.of(cluster, options.release, List.of("analytics"), new Pulse(null, 0));
         new Beacons(producer, sent).answerOn(routes);
@@ -72,8 +75,8 @@ public final class AnalyticsDemo implements AutoCloseable {
     }
 
     /// Makes the topic, or finds how many views it was sent before.
-    private static int already(String bootstrap) {
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", bootstrap))) {
+    private static int already(Map<String, String> connection) {
+        try (Admin admin = Admin.open(connection)) {
             try {
                 admin.createTopic(new Admin.NewTopic(
                         SiteAnalytics.VIEWS, PARTITIONS, (short) -1, Map.of()), false);

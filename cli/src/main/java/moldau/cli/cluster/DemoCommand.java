@@ -12,7 +12,6 @@ import moldau.cli.local.LocalCluster;
 import moldau.cli.local.LocalNode;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
-import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -36,10 +35,7 @@ public final class DemoCommand {
         if (!which.equals("analytics")) {
             throw Failure.unknownVerb("moldau demo", which, List.of("analytics"));
         }
-        Arguments given = Session.read(terminal, new Grammar("moldau demo analytics [--rate 200]")
-                .value("-b,--brokers,--bootstrap-server", "host:port,...",
-                        "where the cluster is; else MOLDAU_BROKERS says it, or the node that runs here")
-                .flag("-h,--help", "this")
+        Arguments given = Session.read(terminal, Session.grammar("moldau demo analytics [--rate 200]")
                 .value("--rate", "views", "page views a second; 0 for none but those of your own pages"),
                 words.subList(1, words.size()));
         if (given == null) return Exit.OK;
@@ -51,15 +47,16 @@ public final class DemoCommand {
         var ours = new LocalCluster(Path.of(LocalCluster.FOLDER));
         var own = new LocalCluster(Path.of(FOLDER));
         boolean isOwn = false;
-        String brokers = Session.withPorts(
-                given.get("--brokers", terminal.environment().getOrDefault("MOLDAU_BROKERS", "")));
+        Map<String, String> connection = Session.settings(terminal, given);
+        String brokers = connection.get("bootstrap.servers");
         if (brokers.isEmpty()) {
             brokers = NodeFolders.addressHere();
             isOwn = !answers(brokers);
             if (isOwn) brokers = started(terminal, own);
         }
         boolean isLocal = brokers.equals(ours.addresses());
-        var options = new AnalyticsDemo.Options(brokers, (int) rate, Path.of(FOLDER, "state"), Version.text(),
+        connection.put("bootstrap.servers", brokers);
+        var options = new AnalyticsDemo.Options(connection, (int) rate, Path.of(FOLDER, "state"), Version.text(),
                 isLocal ? new LocalNodes(ours) : Nodes.NONE);
         try (Stopping stopping = Stopping.onSignal(); AnalyticsDemo demo = AnalyticsDemo.start(options)) {
             terminal.out().println("The site is open, and counted at  " + demo.address());
@@ -67,6 +64,9 @@ public final class DemoCommand {
             String script = demo.address().replace("/analytics", "/moldau.js");
             terminal.out().println("  your pages   <script defer src=\"" + script + "\"></script>");
             if (!isLocal) terminal.out().println("  see it fail  moldau cluster up, and this command again");
+            if (connection.containsKey("security.protocol")) {
+                terminal.out().println("Its pages have no log-in: anybody on this machine has your rights there.");
+            }
             terminal.out().println("Ctrl-C closes it.");
             terminal.out().flush();
             while (!stopping.isAsked()) LocalCluster.pause();

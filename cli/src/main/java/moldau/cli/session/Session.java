@@ -87,17 +87,23 @@ public final class Session {
                 .hint("elsewhere", "add -b host:port");
     }
 
-    private static ClusterClients open(Terminal terminal, Arguments given) {
-        String brokers = given.get("--brokers", "");
+    /// What `--command-config`, `-X` and `-b` say together; `bootstrap.servers` is empty if nobody names a broker.
+    public static Map<String, String> settings(Terminal terminal, Arguments given) {
         var settings = new LinkedHashMap<String, String>();
         if (given.has("--command-config")) settings.putAll(SettingsFile.read(given.get("--command-config", "")));
         settings.putAll(given.pairs("-X"));
-        choose(settings, given, "--brokers", "bootstrap.servers", brokers);
+        choose(settings, given, "--brokers", "bootstrap.servers", given.get("--brokers", ""));
         ClientSettings.warn(terminal.err(), "warning", settings);
-        if (brokers.isEmpty()) brokers = settings.getOrDefault("bootstrap.servers", "");
+        String brokers = settings.getOrDefault("bootstrap.servers", "");
         if (brokers.isEmpty()) brokers = terminal.environment().getOrDefault("MOLDAU_BROKERS", "");
-        if (brokers.isEmpty()) brokers = NodeFolders.addressHere();
-        return new ClusterClients(withPorts(brokers), settings);
+        settings.put("bootstrap.servers", withPorts(brokers));
+        return settings;
+    }
+
+    private static ClusterClients open(Terminal terminal, Arguments given) {
+        Map<String, String> settings = settings(terminal, given);
+        String brokers = settings.remove("bootstrap.servers");
+        return new ClusterClients(brokers.isEmpty() ? withPorts(NodeFolders.addressHere()) : brokers, settings);
     }
 
     /// The setting that an option stands for, into `chosen` if the option was given. It beats a file, which others

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +43,8 @@ class AnalyticsDemoTest {
         String port = Integer.toString(FreePort.next());
         try {
             String brokers = addresses(cluster("up", "--port", port));
-            var options = new AnalyticsDemo.Options(brokers, RATE, dir.resolve("state"), "test", Nodes.NONE);
+            var options = new AnalyticsDemo.Options(Map.of("bootstrap.servers", brokers), RATE, dir.resolve("state"),
+                    "test", Nodes.NONE);
             try (var demo = AnalyticsDemo.start(options); var page = new Page(demo.address())) {
                 page.awaitCounted(3L * RATE);
                 for (int times = 0; times < 2; times++) {
