@@ -1,5 +1,7 @@
 package moldau.kafkatests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import org.objectweb.asm.commons.Remapper;
 /// behind them Apache's own classes with emptied methods. So a test that reaches for something of which we have no
 /// counterpart fails by saying so, and is never served by Apache's code.
 final class JudgedJars {
+    private static final String SERVICES = "META-INF/services/";
     private static final String TOPIC_PARTITION = "moldau/client/TopicPartition";
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
             Map.entry("moldau/client/common/", "org/apache/kafka/common/"),
@@ -105,6 +108,12 @@ final class JudgedJars {
             if (name.endsWith(".class")) bridges.theirs(bytes);
         });
         read(ours, (name, bytes) -> {
+            if (name.startsWith(SERVICES)) {
+                String classes = new String(bytes, UTF_8).lines().map(each -> apachesName(each, '.') + "\n")
+                        .collect(Collectors.joining());
+                files.put(SERVICES + apachesName(name.substring(SERVICES.length()), '.'), classes.getBytes(UTF_8));
+                return;
+            }
             if (!name.endsWith(".class")) {
                 files.put(name, bytes);
                 return;
@@ -160,7 +169,8 @@ final class JudgedJars {
                 try (Stream<Path> walk = Files.walk(root)) {
                     for (Path file : walk.filter(Files::isRegularFile).toList()) {
                         String name = root.relativize(file).toString();
-                        if (name.startsWith("META-INF/") || name.endsWith("module-info.class")) continue;
+                        boolean isAboutJar = name.startsWith("META-INF/") && !name.startsWith(SERVICES);
+                        if (isAboutJar || name.endsWith("module-info.class")) continue;
                         reader.accept(name, Files.readAllBytes(file));
                     }
                 }
