@@ -42,7 +42,7 @@ import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.Fetchers;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
-import moldau.broker.share.DeadLetters;
+import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.share.SharePartitions;
@@ -150,7 +150,7 @@ final class BrokerLoop {
                 index -> common.locals().get(index).shares().coordinators(),
                 brokers, () -> creation.create(Set.of(CoordinatorTopics.SHARES)));
         // A dead letter may wait long for its replicas, and acknowledgements are not to wait behind it.
-        var deadLetters = new DeadLetters(
+        var deadLetters = new DeadLetterSender(
                 shard, common.shards(), configs, brokers(needs, "dead-letters"), needs.controller());
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters);
         List.of(coordinators, partitions, states, deadLetters).forEach(components::add);

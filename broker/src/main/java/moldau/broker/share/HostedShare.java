@@ -60,7 +60,7 @@ final class HostedShare {
 
     /// @param forget is told when one has ended
     record Means(
-            ShareGroupConfigs configs, ShareStates states, DeadLetters deadLetters,
+            ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters,
                     Consumer<SharePartitionKey> forget) {}
 
     HostedShare(SharePartitionKey key, Partition partition, Means means) {

@@ -24,7 +24,7 @@ public final class SharePartitions implements Component {
     private final HostedShare.Means means;
     private final Map<SharePartitionKey, HostedShare> hosted = new LinkedHashMap<>();
 
-    public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetters deadLetters) {
+    public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters) {
         this.shard = shard;
         this.means = new HostedShare.Means(configs, states, deadLetters, hosted::remove);
     }

@@ -49,8 +49,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// What can pass is waited for however long it takes, and the group's start waits with it. Only if the topic is not
 /// one for dead letters, or refuses them for good, the records end without; the log says so.
-public final class DeadLetters implements Component {
-    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+public final class DeadLetterSender implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterSender.class);
     private static final String HEADER = "__dlq.errors.";
     private static final long PAUSE_NANOS = 250_000_000;
     private static final int TIMEOUT_MS = 20_000;
@@ -75,7 +75,7 @@ public final class DeadLetters implements Component {
         }
     }
 
-    public DeadLetters(Shard shard, Shards shards, Configs configs, Brokers brokers, ControllerChannel controller) {
+    public DeadLetterSender(Shard shard, Shards shards, Configs configs, Brokers brokers, ControllerChannel controller) {
         this.shard = shard;
         this.shards = shards;
         this.configs = configs;
