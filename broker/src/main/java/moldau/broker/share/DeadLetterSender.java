@@ -75,7 +75,8 @@ public final class DeadLetterSender implements Component {
         }
     }
 
-    public DeadLetterSender(Shard shard, Shards shards, Configs configs, Brokers brokers, ControllerChannel controller) {
+    public DeadLetterSender(Shard shard, Shards shards, Configs configs, Brokers brokers,
+            ControllerChannel controller) {
         this.shard = shard;
         this.shards = shards;
         this.configs = configs;
