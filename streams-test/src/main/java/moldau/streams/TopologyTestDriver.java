@@ -26,8 +26,6 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
-import moldau.streams.StreamsConfig;
-import moldau.streams.Topology;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.task.StreamTask;

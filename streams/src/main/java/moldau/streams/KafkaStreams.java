@@ -242,8 +242,8 @@ public class KafkaStreams implements AutoCloseable {
                 + " instance ids. Read metrics(), or name a reporter in metric.reporters.");
     }
 
-    /// Numbers of this instance, its threads, tasks, stores and clients, under Kafka's names. Each is read when it is asked
-    /// for its value.
+    /// Numbers of this instance, its threads, tasks, stores and clients, under Kafka's names. Each is read when it is
+    /// asked for its value.
     public Map<MetricName, ? extends Metric> metrics() {
         return engine.metrics();
     }

@@ -15,7 +15,6 @@ import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StorePosition;
-import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.processor.CommitCallback;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateRestoreCallback;

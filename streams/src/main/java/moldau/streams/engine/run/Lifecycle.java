@@ -5,13 +5,9 @@ import java.util.concurrent.TimeUnit;
 import static moldau.streams.KafkaStreams.State.CREATED;
 import static moldau.streams.KafkaStreams.State.ERROR;
 import static moldau.streams.KafkaStreams.State.NOT_RUNNING;
-import static moldau.streams.KafkaStreams.State.PENDING_ERROR;
-import static moldau.streams.KafkaStreams.State.PENDING_SHUTDOWN;
 import static moldau.streams.KafkaStreams.State.REBALANCING;
 import static moldau.streams.KafkaStreams.State.RUNNING;
 
-import java.util.Map;
-import java.util.Set;
 import moldau.streams.KafkaStreams;
 import moldau.streams.KafkaStreams.State;
 import org.slf4j.Logger;

@@ -6,8 +6,11 @@ import java.util.Set;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.StreamsConfig;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
+import moldau.streams.errors.LogAndFailProcessingExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
 import moldau.streams.processor.api.Record;
@@ -24,7 +27,9 @@ final class Failures {
     Failures(StreamTask task, StreamsConfig config) {
         this.task = task;
         deserialization = config.deserializationExceptionHandler();
-        processing = config.processingExceptionHandler();
+        boolean isAsked = task.id().subtopology() != TopologyPlan.GLOBALS
+                || config.settings().get(StreamsSettings.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED);
+        processing = isAsked ? config.processingExceptionHandler() : new LogAndFailProcessingExceptionHandler();
         production = config.productionExceptionHandler();
     }
 

@@ -6,8 +6,8 @@ import moldau.client.common.Configurable;
 import moldau.client.consumer.ConsumerPartitionAssignor.GroupAssignment;
 import moldau.client.consumer.ConsumerPartitionAssignor.GroupSubscription;
 
-/// Decides which instance runs which task, and which keep copies. It is called on the thread that leads the group. Which
-/// thread of an instance gets a task is not its matter.
+/// Decides which instance runs which task, and which keep copies. It is called on the thread that leads the group.
+/// Which thread of an instance gets a task is not its matter.
 public interface TaskAssignor extends Configurable {
     /// What is wrong with an assignment.
     enum AssignmentError {
