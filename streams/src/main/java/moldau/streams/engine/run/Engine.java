@@ -227,7 +227,7 @@ public final class Engine {
     }
 
     private StreamThreadExceptionResponse ask(String thread, Throwable why) {
-        LOG.error("{} failed: {}", thread, why.getMessage(), why);
+        LOG.error("{} failed: {}", thread, why.getMessage() == null ? why.toString() : why.getMessage(), why);
         try {
             StreamThreadExceptionResponse response = handler.handle(why);
             if (response != null) return response;

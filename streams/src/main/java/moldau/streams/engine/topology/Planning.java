@@ -13,12 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import moldau.streams.StreamsConfig;
 import moldau.streams.engine.store.Changelog;
+import moldau.streams.errors.TopologyException;
 import moldau.streams.state.StoreBuilder;
 
 /// Makes a [TopologyPlan] of a [TopologyDraft]: groups nodes and gives topics their names in the cluster.
 final class Planning {
     private final TopologyDraft blueprint;
     private final String applicationId;
+    /// The source whose pattern a topic matches.
+    private final Map<String, TopologyNode.Source> matched = new HashMap<>();
     private final Map<String, ?> configs;
     private final boolean hasCache;
     private final Collection<String> clusterTopics;
@@ -123,7 +126,13 @@ final class Planning {
         for (String topic : source.topics()) topics.add(clusterName(topic));
         if (source.pattern() != null) {
             for (String topic : clusterTopics) {
-                if (source.pattern().matcher(topic).matches()) topics.add(topic);
+                if (!source.pattern().matcher(topic).matches()) continue;
+                TopologyNode.Source other = matched.putIfAbsent(topic, source);
+                if (other != null && other != source) {
+                    throw new TopologyException("Topic " + topic + " matches the patterns " + other.pattern() + " and "
+                            + source.pattern() + ", but only one source can read it. Make one of them narrower.");
+                }
+                topics.add(topic);
             }
         }
         return topics;

@@ -1,5 +1,6 @@
 package moldau.streams.engine.run;
 
+import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,6 +80,15 @@ class TaskLayoutTest {
                 .copartition(List.of("by-page", "by-user")).copartition(List.of("by-user", "users"));
 
         assertEquals(4, layout(topology, Map.of("clicks", 6, "users", 4)).partitions("app-by-page"));
+    }
+
+    @Test
+    void aTopicThatTwoPatternsMatchIsRefused() {
+        Topology topology = new Topology().addSource("one", Pattern.compile("c.*"))
+                .addSource("two", Pattern.compile(".*s"));
+
+        assertEquals(2, layout(topology, Map.of("cart", 1, "users", 1)).inputs().size());
+        assertThrows(TopologyException.class, () -> layout(topology, Map.of("clicks", 1)));
     }
 
     @Test
