@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.client.common.Configurable;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
-import moldau.streams.engine.task.FailureSite;
+import moldau.streams.errors.internals.WithProcessorContext;
 
 /// Asked when bytes cannot be made a key or a value.
 public interface DeserializationExceptionHandler extends Configurable {
@@ -19,7 +19,7 @@ public interface DeserializationExceptionHandler extends Configurable {
     @Deprecated
     default DeserializationHandlerResponse handle(
             ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
-        return handle(context instanceof FailureSite site ? site.processorContext() : null, record, exception);
+        return handle(context instanceof WithProcessorContext site ? site.processorContext() : null, record, exception);
     }
 
     /// The oldest form of [#handleError].

@@ -2,6 +2,7 @@ package moldau.streams.engine.task;
 
 import moldau.client.common.header.Headers;
 import moldau.streams.errors.ErrorHandlerContext;
+import moldau.streams.errors.internals.WithProcessorContext;
 import moldau.streams.processor.ProcessorContext;
 import moldau.streams.processor.TaskId;
 
@@ -9,7 +10,7 @@ import moldau.streams.processor.TaskId;
 ///
 /// @param processorContext for the oldest handlers of records that cannot be read; else null
 public record FailureSite(RecordOrigin origin, String processorNodeId, TaskId taskId,
-        ProcessorContext processorContext) implements ErrorHandlerContext {
+        ProcessorContext processorContext) implements ErrorHandlerContext, WithProcessorContext {
     @Override
     public String topic() {
         return origin.topic();
