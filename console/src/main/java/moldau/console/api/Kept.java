@@ -50,7 +50,7 @@ final class Kept<T> {
         Thread.ofVirtual().start(this::sample);
     }
 
-    /// Once in each of the clock's [Moments]. A cluster that does not answer, or was closed, ends it until the next look.
+    /// Once in each of the [Moments]. A cluster that does not answer, or was closed, ends it until the next look.
     private void sample() {
         long everyMs = TimeUnit.NANOSECONDS.toMillis(everyNanos);
         try {
