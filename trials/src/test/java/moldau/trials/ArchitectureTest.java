@@ -87,13 +87,14 @@ class ArchitectureTest {
                 .check(MOLDAU);
     }
 
-    /// Kafka's `common` and `consumer` have types that all others use; its `producer` and `admin` are on top.
+    /// Kafka's `common` and `consumer` have types that all others use; its `producer` and `admin` are on top. Only
+    /// `parallel` stands above them, as a program would.
     @TestFactory
     Stream<DynamicTest> nothingInTheClientUsesItsTop() {
-        return Stream.of("moldau.client.producer..", "moldau.client.admin..").map(top ->
+        return Stream.of("moldau.client.producer..", "moldau.client.admin..", "moldau.client.parallel").map(top ->
                 DynamicTest.dynamicTest(top, () -> noClasses().that().resideInAPackage("moldau.client..")
-                        .and().resideOutsideOfPackage(top).should().dependOnClassesThat().resideInAPackage(top)
-                        .check(MOLDAU)));
+                        .and().resideOutsideOfPackages(top, "moldau.client.parallel")
+                        .should().dependOnClassesThat().resideInAPackage(top).check(MOLDAU)));
     }
 
     /// Each package is a slice. The published ones of client and Streams are left out: Kafka's signatures refer to

@@ -1,0 +1,182 @@
+package moldau.client.parallel;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.TopicPartition;
+import moldau.client.common.errors.OffsetMetadataTooLarge;
+import moldau.client.common.errors.RebalanceInProgressException;
+import moldau.client.common.errors.RetriableException;
+import moldau.client.consumer.CommitFailedException;
+import moldau.client.consumer.Consumer;
+import moldau.client.consumer.ConsumerRebalanceListener;
+import moldau.client.consumer.ConsumerRecords;
+import moldau.client.consumer.OffsetAndMetadata;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The one thread that uses the consumer: it polls, pauses, commits, and hands partitions over. It goes on polling
+/// however long handlers take, so the member stays in its group.
+final class GroupPoller implements Runnable, ConsumerRebalanceListener {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupPoller.class);
+    /// While records are held, retries come due and room comes free, and neither ends a poll.
+    private static final Duration BUSY_POLL = Duration.ofMillis(10);
+    private static final Duration IDLE_POLL = Duration.ofMillis(100);
+    /// For what the coordinator is asked while everything else waits.
+    private static final Duration COORDINATOR_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Consumer<byte[], byte[]> consumer;
+    private final HandlerThreads handlers;
+    private final Duration commitInterval;
+    private final Duration drainTimeout;
+    /// Assigned, and paused until it is known what earlier owners have done.
+    private final Set<TopicPartition> unknown = new HashSet<>();
+    /// What the group has, or is about to get.
+    private final Map<TopicPartition, OffsetAndMetadata> sent = new HashMap<>();
+    private boolean isCommitting;
+    private long commitAtMs = HandlerThreads.nowMs();
+
+    GroupPoller(
+            Consumer<byte[], byte[]> consumer, HandlerThreads handlers, Duration commitInterval,
+                    Duration drainTimeout) {
+        this.consumer = consumer;
+        this.handlers = handlers;
+        this.commitInterval = commitInterval;
+        this.drainTimeout = drainTimeout;
+    }
+
+    @Override
+    public void run() {
+        orFail(() -> {
+            while (!handlers.isStopping()) {
+                learnWhatIsDone();
+                pauseWhatIsFull();
+                poll();
+                commitInTime();
+            }
+        });
+        orFail(() -> onPartitionsRevoked(handlers.ask(WorkSchedule::assignment)));
+        orFail(consumer::close);
+    }
+
+    private void orFail(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            handlers.fail(e);
+        }
+    }
+
+    private void learnWhatIsDone() {
+        if (unknown.isEmpty()) return;
+        try {
+            Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(unknown, COORDINATOR_TIMEOUT);
+            handlers.tell(schedule -> unknown.forEach(each -> schedule.assign(each, committed.get(each))));
+            unknown.clear();
+        } catch (RetriableException e) {
+            LOG.warn("What is committed of {} is not known yet, so they wait: {}", unknown, e.getMessage());
+        }
+    }
+
+    private void pauseWhatIsFull() {
+        var wanted = new HashSet<>(handlers.ask(WorkSchedule::toPause));
+        wanted.addAll(unknown);
+        var paused = new HashSet<>(consumer.paused());
+        if (paused.equals(wanted)) return;
+        paused.removeAll(wanted);
+        consumer.resume(paused);
+        consumer.pause(wanted);
+    }
+
+    private void poll() {
+        boolean isIdle = handlers.ask(WorkSchedule::isIdle) && consumer.paused().isEmpty();
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(isIdle ? IDLE_POLL : BUSY_POLL);
+        var moved = new HashSet<>(records.partitions());
+        moved.addAll(records.nextOffsets().keySet());
+        handlers.tell(schedule -> {
+            for (TopicPartition each : moved) {
+                OffsetAndMetadata next = records.nextOffsets().get(each);
+                schedule.add(each, records.records(each), next == null ? -1 : next.offset());
+            }
+        });
+    }
+
+    private void commitInTime() {
+        if (isCommitting || HandlerThreads.nowMs() < commitAtMs) return;
+        commitAtMs = HandlerThreads.nowMs() + commitInterval.toMillis();
+        Map<TopicPartition, OffsetAndMetadata> news =
+                handlers.ask(schedule -> schedule.toCommit(schedule.assignment()));
+        news.entrySet().removeIf(each -> each.getValue().equals(sent.get(each.getKey())));
+        if (news.isEmpty()) return;
+        sent.putAll(news);
+        isCommitting = true;
+        consumer.commitAsync(news, (_, failure) -> {
+            isCommitting = false;
+            if (failure == null) return;
+            sent.clear();
+            if (failure instanceof OffsetMetadataTooLarge && shorten(news)) return;
+            if (passes(failure)) LOG.info("A commit has failed, and the next will make up for it: {}",
+                    failure.toString());
+            else handlers.fail(failure);
+        });
+    }
+
+    private static boolean passes(Exception failure) {
+        return failure instanceof RetriableException || failure instanceof RebalanceInProgressException
+                || failure instanceof CommitFailedException;
+    }
+
+    /// @return whether there was anything to shorten
+    private boolean shorten(Map<TopicPartition, OffsetAndMetadata> refused) {
+        int chars = refused.values().stream().mapToInt(each -> each.metadata().length()).max().orElse(0);
+        int limit = handlers.ask(schedule -> schedule.metadataRefused(chars));
+        LOG.warn("The broker takes no commit with {} characters of metadata. With {} from now on, fewer records are "
+                + "worked on at once; set its offset.metadata.max.bytes to {} to have them all.", chars, limit,
+                WorkSchedule.METADATA_CHARS_MAX);
+        return chars > 0;
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        unknown.addAll(partitions);
+        consumer.pause(partitions);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+        try {
+            handlers.drain(partitions, drainTimeout);
+            commitForTheLastTime(partitions);
+        } finally {
+            onPartitionsLost(partitions);
+        }
+    }
+
+    private void commitForTheLastTime(Collection<TopicPartition> partitions) {
+        while (true) {
+            Map<TopicPartition, OffsetAndMetadata> last = handlers.ask(schedule -> schedule.toCommit(partitions));
+            try {
+                if (!last.isEmpty()) consumer.commitSync(last, COORDINATOR_TIMEOUT);
+                return;
+            } catch (OffsetMetadataTooLarge e) {
+                if (!shorten(last)) throw e;
+            } catch (RuntimeException e) {
+                if (!passes(e)) throw e;
+                LOG.warn("The last commit of {} has failed, so what was done since the one before will be done again: "
+                        + "{}", partitions, e.toString());
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {
+        Set<TopicPartition> gone = Set.copyOf(partitions);
+        handlers.drop(gone);
+        unknown.removeAll(gone);
+        sent.keySet().removeAll(gone);
+    }
+}

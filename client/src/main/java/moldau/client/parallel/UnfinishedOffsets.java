@@ -1,0 +1,123 @@
+package moldau.client.parallel;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.zip.CRC32;
+import moldau.client.consumer.OffsetAndMetadata;
+
+/// What a commit says of a partition: everything below `end` is done, but for `offsets`.
+///
+/// The first of them is the committed offset, so that any other consumer skips nothing. The others are in the commit's
+/// metadata: [#PREFIX], and in Base64 a checksum, their count, the distance from the first to `end`, and the gaps
+/// between them in a Rice code. That code is chosen because its length has a bound which never grows when an offset
+/// leaves the set: what [#fits] when a record starts still fits whichever records end first.
+record UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
+    private static final String PREFIX = "parallel1:";
+    /// The checksum, the count, the span, and how many low bits of each gap are written as they are.
+    private static final int HEADER_BYTES = Integer.BYTES + Integer.BYTES + Long.BYTES + 1;
+    private static final int LOW_BITS_MAX = 62;
+
+    /// Whether any `count` offsets within `span` can be told in metadata of so many characters.
+    static boolean fits(int count, long span, int charsMax) {
+        long bitsMax = ((charsMax - PREFIX.length()) * 3L / 4 - HEADER_BYTES) * Byte.SIZE;
+        return bits(count, span, lowBits(count, span)) <= bitsMax;
+    }
+
+    private static long bits(int count, long span, int lowBits) {
+        return count * (lowBits + 1L) + ((span - count) >> lowBits);
+    }
+
+    private static int lowBits(int count, long span) {
+        int best = 0;
+        while (best < LOW_BITS_MAX && bits(count, span, best + 1) < bits(count, span, best)) best++;
+        return best;
+    }
+
+    /// If not all fits, which happens only after the limit was lowered, the highest offsets are told as not done. So
+    /// what is told as done of each key is still a beginning of its records.
+    OffsetAndMetadata toCommit(int charsMax) {
+        if (offsets.isEmpty()) return new OffsetAndMetadata(end);
+        long first = offsets.first();
+        int count = offsets.size();
+        long told = end;
+        for (long last : offsets.descendingSet()) {
+            if (last < told - 1 && fits(count, told - first, charsMax)) break;
+            told = last;
+            count--;
+        }
+        if (count == 0) return new OffsetAndMetadata(first);
+        String text = PREFIX + Base64.getEncoder().withoutPadding().encodeToString(encode(count, told));
+        assert text.length() <= charsMax;
+        return new OffsetAndMetadata(first, text);
+    }
+
+    private byte[] encode(int count, long told) {
+        long first = offsets.first();
+        int lowBits = lowBits(count, told - first);
+        var bits = new BitSet();
+        int at = 0;
+        long before = first;
+        for (long each : offsets.subSet(first, false, told, false)) {
+            long gap = each - before - 1;
+            at += (int) (gap >> lowBits);
+            bits.set(at++);
+            for (int bit = 0; bit < lowBits; bit++) bits.set(at++, (gap >> bit & 1) == 1);
+            before = each;
+        }
+        byte[] gaps = bits.toByteArray();
+        ByteBuffer all = ByteBuffer.allocate(HEADER_BYTES + gaps.length)
+                .putInt(0).putInt(count).putLong(told - first).put((byte) lowBits).put(gaps);
+        return all.putInt(0, checksum(first, all.array())).array();
+    }
+
+    /// It covers the committed offset too: a tool that moves the offset and keeps the text must not make us skip.
+    private static int checksum(long first, byte[] all) {
+        var sum = new CRC32();
+        sum.update(ByteBuffer.allocate(Long.BYTES).putLong(0, first));
+        sum.update(all, Integer.BYTES, all.length - Integer.BYTES);
+        return (int) sum.getValue();
+    }
+
+    /// Metadata that is somebody else's, damaged, or of another offset tells of nothing that is done.
+    static UnfinishedOffsets of(OffsetAndMetadata commit) {
+        UnfinishedOffsets told = decode(commit.offset(), bytesOf(commit.metadata()));
+        return told != null ? told : new UnfinishedOffsets(new TreeSet<>(), commit.offset());
+    }
+
+    private static byte[] bytesOf(String metadata) {
+        if (!metadata.startsWith(PREFIX)) return new byte[0];
+        try {
+            return Base64.getDecoder().decode(metadata.substring(PREFIX.length()).getBytes(ISO_8859_1));
+        } catch (IllegalArgumentException notBase64) {
+            return new byte[0];
+        }
+    }
+
+    private static UnfinishedOffsets decode(long first, byte[] all) {
+        ByteBuffer header = ByteBuffer.wrap(all);
+        if (all.length < HEADER_BYTES || header.getInt() != checksum(first, all)) return null;
+        int count = header.getInt();
+        long end = first + header.getLong();
+        int lowBits = header.get();
+        if (end <= first || lowBits < 0 || lowBits > LOW_BITS_MAX) return null;
+        BitSet bits = BitSet.valueOf(Arrays.copyOfRange(all, HEADER_BYTES, all.length));
+        var offsets = new TreeSet<Long>();
+        offsets.add(first);
+        for (int at = 0; offsets.size() < count;) {
+            int mark = bits.nextSetBit(at);
+            if (mark < 0) return null;
+            long gap = (long) (mark - at) << lowBits;
+            at = mark + 1;
+            for (int bit = 0; bit < lowBits; bit++) if (bits.get(at++)) gap |= 1L << bit;
+            if (gap < 0 || gap >= end - offsets.last() - 1) return null;
+            offsets.add(offsets.last() + gap + 1);
+        }
+        return new UnfinishedOffsets(offsets, end);
+    }
+}

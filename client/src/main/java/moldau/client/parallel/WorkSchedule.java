@@ -1,0 +1,205 @@
+package moldau.client.parallel;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.OffsetAndMetadata;
+
+/// Decides which record may start, which partitions are to be paused, and what may be committed. A machine: it has no
+/// threads, clock or I/O.
+///
+/// Records that must keep their order stand in one line. Only the first of a line is ever ready, running, or waiting
+/// for its retry.
+final class WorkSchedule {
+    /// The default of the brokers' `offset.metadata.max.bytes`.
+    static final int METADATA_CHARS_MAX = 4096;
+
+    /// @param within what the records of the line share beside their partition
+    private record LineName(TopicPartition partition, Object within) {}
+
+    private final WorkRules rules;
+    private final Map<TopicPartition, PartitionProgress> partitions = new HashMap<>();
+    private final Map<LineName, ArrayDeque<HeldRecord>> lines = new HashMap<>();
+    /// The oldest starts first, because it is the one that holds the committed offset back.
+    private final PriorityQueue<HeldRecord> ready = new PriorityQueue<>(Comparator.comparingLong(held -> held.arrival));
+    private final PriorityQueue<HeldRecord> delayed =
+            new PriorityQueue<>(Comparator.comparingLong(held -> held.retryAtMs));
+    private int metadataCharsMax;
+    private int running;
+    private long arrivals;
+
+    WorkSchedule(WorkRules rules, int metadataCharsMax) {
+        this.rules = rules;
+        this.metadataCharsMax = metadataCharsMax;
+    }
+
+    /// @param committed null if the group has committed nothing
+    void assign(TopicPartition partition, OffsetAndMetadata committed) {
+        drop(List.of(partition));
+        partitions.put(partition, new PartitionProgress(partition, committed));
+    }
+
+    Set<TopicPartition> assignment() {
+        return Set.copyOf(partitions.keySet());
+    }
+
+    /// Takes what a poll has brought of one partition.
+    ///
+    /// @param next the offset at which polls go on, which may lie beyond markers of transactions; -1 if not known
+    void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long next) {
+        // The log was cut or made anew, so what is known of its offsets is about other records.
+        if (!records.isEmpty() && records.getFirst().offset() < partitions.get(partition).position()) {
+            assign(partition, null);
+        }
+        PartitionProgress progress = partitions.get(partition);
+        for (ConsumerRecord<byte[], byte[]> each : records) progress.add(new HeldRecord(each, progress, arrivals++));
+        progress.passTo(next);
+        admit(progress);
+    }
+
+    private void admit(PartitionProgress progress) {
+        for (HeldRecord held = progress.admit(metadataCharsMax); held != null;
+                held = progress.admit(metadataCharsMax)) {
+            ArrayDeque<HeldRecord> line = lines.computeIfAbsent(lineOf(held), _ -> new ArrayDeque<>(1));
+            line.add(held);
+            if (line.size() == 1) ready.add(held);
+        }
+    }
+
+    private LineName lineOf(HeldRecord held) {
+        byte[] key = held.record.key();
+        Object within = switch (rules.order()) {
+            case KEY -> key == null ? Long.valueOf(held.offset()) : ByteBuffer.wrap(key);
+            case PARTITION -> null;
+            case UNORDERED -> held.offset();
+        };
+        return new LineName(held.progress.partition, within);
+    }
+
+    /// @return a record that runs from now on, until [#succeeded] or [#failed]; null if none may
+    HeldRecord start(long nowMs) {
+        while (!delayed.isEmpty() && delayed.peek().retryAtMs <= nowMs) ready.add(delayed.remove());
+        if (running == rules.concurrency() || ready.isEmpty()) return null;
+        HeldRecord held = ready.remove();
+        held.isRunning = true;
+        running++;
+        return held;
+    }
+
+    void succeeded(HeldRecord held) {
+        stopRunning(held);
+        leaveLine(held);
+        if (!counts(held)) return;
+        held.progress.done(held);
+        admit(held.progress);
+    }
+
+    void failed(HeldRecord held, long nowMs) {
+        stopRunning(held);
+        if (held.progress.isHalted) {
+            leaveLine(held);
+            return;
+        }
+        if (held.failures < Integer.MAX_VALUE - 1) held.failures++;
+        held.retryAtMs = nowMs + rules.delayMs(held.failures);
+        delayed.add(held);
+    }
+
+    private void stopRunning(HeldRecord held) {
+        assert held.isRunning : held;
+        held.isRunning = false;
+        running--;
+    }
+
+    private void leaveLine(HeldRecord held) {
+        LineName name = lineOf(held);
+        ArrayDeque<HeldRecord> line = lines.get(name);
+        HeldRecord first = line.remove();
+        assert first == held : held;
+        if (line.isEmpty()) lines.remove(name);
+        else ready.add(line.peek());
+    }
+
+    /// Whether its partition has been ours ever since it was polled.
+    boolean counts(HeldRecord held) {
+        return partitions.get(held.progress.partition) == held.progress;
+    }
+
+    /// Starts nothing more of these. What is running still counts when it ends.
+    void halt(Collection<TopicPartition> leaving) {
+        boolean isNews = false;
+        for (TopicPartition each : leaving) {
+            PartitionProgress progress = partitions.get(each);
+            if (progress == null || progress.isHalted) continue;
+            progress.isHalted = true;
+            isNews = true;
+        }
+        if (!isNews) return;
+        Predicate<HeldRecord> isCalledOff = held -> held.progress.isHalted && !held.isRunning;
+        ready.removeIf(isCalledOff);
+        delayed.removeIf(isCalledOff);
+        lines.values().forEach(line -> line.removeIf(isCalledOff));
+        lines.values().removeIf(ArrayDeque::isEmpty);
+    }
+
+    /// Forgets these. What is running counts for nothing, but stays first in its line until it ends: if the partition
+    /// comes back, no two records of a key run at once.
+    void drop(Collection<TopicPartition> gone) {
+        halt(gone);
+        gone.forEach(partitions::remove);
+    }
+
+    Map<TopicPartition, OffsetAndMetadata> toCommit(Collection<TopicPartition> wanted) {
+        var commits = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (TopicPartition each : wanted) {
+            PartitionProgress progress = partitions.get(each);
+            OffsetAndMetadata commit = progress == null ? null : progress.toCommit(metadataCharsMax);
+            if (commit != null) commits.put(each, commit);
+        }
+        return commits;
+    }
+
+    /// The broker has refused metadata of this length. It does not say what it takes, so half is tried.
+    ///
+    /// @return the new limit
+    int metadataRefused(int chars) {
+        metadataCharsMax = Math.min(metadataCharsMax, chars / 2);
+        return metadataCharsMax;
+    }
+
+    /// The partitions of which no more is to be polled now. One half of the room is for whoever comes first, the other
+    /// is shared evenly, so that a partition that is stuck leaves room for the others.
+    Set<TopicPartition> toPause() {
+        long records = 0;
+        long bytes = 0;
+        for (PartitionProgress each : partitions.values()) {
+            records += each.heldRecords();
+            bytes += each.heldBytes();
+        }
+        double total = partOfRoom(records, bytes);
+        var full = new HashSet<TopicPartition>();
+        for (PartitionProgress each : partitions.values()) {
+            boolean hasItsShare = partOfRoom(each.heldRecords(), each.heldBytes()) >= 0.5 / partitions.size();
+            if (total >= 1 || total >= 0.5 && hasItsShare) full.add(each.partition);
+        }
+        return full;
+    }
+
+    private double partOfRoom(long records, long bytes) {
+        return Math.max((double) records / rules.recordsMax(), (double) bytes / rules.bytesMax());
+    }
+
+    boolean isIdle() {
+        return lines.isEmpty();
+    }
+}

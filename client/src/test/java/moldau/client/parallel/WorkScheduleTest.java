@@ -1,0 +1,72 @@
+package moldau.client.parallel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.Test;
+
+class WorkScheduleTest {
+    private static final TopicPartition A = new TopicPartition("t", 0);
+    private static final TopicPartition B = new TopicPartition("t", 1);
+    private static final WorkRules RULES = new WorkRules(ProcessingOrder.UNORDERED, 1000, 100, 10_000, 100, 30_000);
+
+    private final WorkSchedule schedule = new WorkSchedule(RULES, 4096);
+
+    private void add(TopicPartition partition, long from, long to, int bytes) {
+        schedule.add(partition, LongStream.range(from, to).mapToObj(offset ->
+                new ConsumerRecord<byte[], byte[]>("t", partition.partition(), offset, null,
+                        new byte[bytes])).toList(), to);
+    }
+
+    @Test
+    void aPartitionThatIsStuckLeavesRoomForOthers() {
+        schedule.assign(A, null);
+        schedule.assign(B, null);
+        add(A, 0, 49, 0);
+        assertEquals(Set.of(), schedule.toPause());
+        add(A, 49, 50, 0);
+        assertEquals(Set.of(A), schedule.toPause());
+        add(B, 0, 1, 2500);
+        assertEquals(Set.of(A, B), schedule.toPause());
+    }
+
+    @Test
+    void oneRecordThatIsStuckHoldsUpNoneOfThoseAfterIt() {
+        schedule.assign(A, null);
+        add(A, 0, 1, 0);
+        schedule.start(0);
+        for (long from = 1; from < 50_000; from += 50) {
+            add(A, from, from + 50, 0);
+            for (int i = 0; i < 50; i++) schedule.succeeded(schedule.start(0));
+        }
+        UnfinishedOffsets told = UnfinishedOffsets.of(schedule.toCommit(List.of(A)).get(A));
+        assertEquals(Set.of(0L), told.offsets());
+        assertEquals(50_001, told.end());
+    }
+
+    @Test
+    void aLogThatBeginsAnewIsWorkedOnAnew() {
+        schedule.assign(A, new OffsetAndMetadata(500));
+        add(A, 500, 501, 0);
+        HeldRecord old = schedule.start(0);
+        add(A, 0, 1, 0);
+        schedule.succeeded(old);
+        assertEquals(new OffsetAndMetadata(0), schedule.toCommit(List.of(A)).get(A));
+        assertEquals(0, schedule.start(0).offset());
+        assertNull(schedule.start(0));
+    }
+
+    @Test
+    void delaysDoubleUpToTheLongestAndNeverOverflow() {
+        assertEquals(List.of(100L, 200L, 400L, 25_600L, 30_000L),
+                IntStream.of(1, 2, 3, 9, 10).mapToObj(RULES::delayMs).toList());
+        for (int failures = 10; failures < 200; failures++) assertEquals(30_000, RULES.delayMs(failures));
+    }
+}

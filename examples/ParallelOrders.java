@@ -1,0 +1,27 @@
+import java.util.Map;
+import moldau.client.common.serialization.ByteArraySerializer;
+import moldau.client.common.serialization.StringDeserializer;
+import moldau.client.parallel.ParallelConsumer;
+import moldau.client.producer.KafkaProducer;
+
+/// Ships the orders of all customers at once, and those of each in turn. The key is the customer, the value how many.
+void main() {
+    Map<String, Object> cluster = Map.of("bootstrap.servers", "localhost:9092");
+    var settings = new HashMap<>(cluster);
+    settings.put("group.id", "shipping");
+    settings.put("auto.offset.reset", "earliest");
+
+    var producer = new KafkaProducer<>(cluster, new ByteArraySerializer(), new ByteArraySerializer());
+    var consumer = ParallelConsumer.builder(settings, new StringDeserializer(), new StringDeserializer())
+            .topics("orders")
+            .deadLetters(producer, "orders-dead", 3)
+            .start(order -> {
+                int pieces = Integer.parseInt(order.value());
+                Thread.sleep(1000);
+                IO.println(pieces + " shipped to " + order.key());
+            });
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+        consumer.close();
+        producer.close();
+    }));
+}
