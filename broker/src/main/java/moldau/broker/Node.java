@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.CountDownLatch;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -286,7 +287,7 @@ public final class Node {
     /// What the cluster knows from now on. On the controller's loop.
     private void heard(ClusterImage image) {
         guards.authentications().image(image);
-        if (listenerChanges != null && ready.isDone()) listenerChanges.look(image);
+        if (listenerChanges != null && ready.state() == Future.State.SUCCESS) listenerChanges.look(image);
     }
 
     /// Others are told where this broker listens, but not of what could not be opened.

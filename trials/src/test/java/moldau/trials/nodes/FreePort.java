@@ -21,20 +21,27 @@ public final class FreePort {
     private static final int COUNT_MIN = 2_000;
     /// Where the ports end that outgoing connections do not take, unless those take nearly all.
     static final int END = Math.max(firstOutgoing(), LOWEST + COUNT_MIN);
-    private static final int PAIRS = (END - LOWEST) / 2;
+    /// A node that makes its own settings, or a cluster on one machine, takes the ports that follow the given one.
+    static final int BLOCK = 16;
+    private static final int BLOCKS = (END - LOWEST) / BLOCK;
     private static final AtomicLong NEXT = new AtomicLong(ProcessHandle.current().pid());
     /// Tests run in several processes at once. Each locks the byte of a port that it takes, until it ends.
     private static final FileChannel TAKEN = openTaken();
 
     private FreePort() {}
 
-    /// A port that nobody listens at, the one after it neither. None is given again before all others were.
+    /// A port that nobody listens at, the one after it neither, and the first of a block that no other test is given.
+    /// None is given again before all others were.
     public static int next() {
-        for (int tries = 0; tries < PAIRS; tries++) {
-            int port = LOWEST + 2 * (int) (NEXT.getAndIncrement() % PAIRS);
-            if (isOurs(port) && isFree(port) && isFree(port + 1)) return port;
+        for (int tries = 0; tries < BLOCKS; tries++) {
+            int port = LOWEST + BLOCK * (int) (NEXT.getAndIncrement() % BLOCKS);
+            if (canGive(port)) return port;
         }
         throw new AssertionError("no free port from " + LOWEST + " to " + END);
+    }
+
+    static boolean canGive(int port) {
+        return isOurs(port) && isFree(port) && isFree(port + 1);
     }
 
     private static FileChannel openTaken() {

@@ -1,6 +1,6 @@
 package moldau.trials.nodes;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
@@ -26,7 +26,7 @@ class FreePortTest {
     @Test
     void noneIsGivenTwice() {
         Set<Integer> given = new HashSet<>();
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 50; i++) {
             int port = FreePort.next();
             assertTrue(given.add(port) && given.add(port + 1), () -> "" + port);
         }
@@ -35,8 +35,9 @@ class FreePortTest {
     @Test
     void oneThatIsTakenIsPassedOver() throws Exception {
         int port = FreePort.next();
-        try (var _ = new ServerSocket(port + 3, 1, InetAddress.getLoopbackAddress())) {
-            assertNotEquals(port + 2, FreePort.next());
+        assertTrue(FreePort.canGive(port));
+        try (var _ = new ServerSocket(port + 1, 1, InetAddress.getLoopbackAddress())) {
+            assertFalse(FreePort.canGive(port));
         }
     }
 }
