@@ -34,6 +34,7 @@
     <module>cli</module>
     <module>trials</module>
     <module>kafka-tests</module>
+    <module><!-- Made of the classes of the others. -->swap</module>
   </modules>
 
   <properties>

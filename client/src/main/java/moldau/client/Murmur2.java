@@ -14,7 +14,8 @@ public final class Murmur2 {
         return (hash(key) & Integer.MAX_VALUE) % count;
     }
 
-    static int hash(byte[] bytes) {
+    /// @return all 32 bits, the sign among them
+    public static int hash(byte[] bytes) {
         int h = SEED ^ bytes.length;
         int whole = bytes.length & ~3;
         for (int i = 0; i < whole; i += 4) {

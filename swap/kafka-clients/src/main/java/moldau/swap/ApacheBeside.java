@@ -1,0 +1,36 @@
+package moldau.swap;
+
+import java.net.URL;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
+
+/// Says so if Apache's jars are on the class path too. Their classes have the same names as ours, and a mix of the two
+/// fails late, with errors that do not tell why.
+public final class ApacheBeside {
+    private static final AtomicBoolean HAS_LOOKED = new AtomicBoolean();
+
+    private ApacheBeside() {}
+
+    /// The build puts a call of this into the classes with which programs begin.
+    public static void warnOnce() {
+        if (HAS_LOOKED.getAndSet(true)) return;
+        List<String> jars = Stream.of("kafka/kafka-version.properties", "kafka/kafka-streams-version.properties")
+                .map(ApacheBeside.class.getClassLoader()::getResource).filter(Objects::nonNull)
+                .map(ApacheBeside::jarOf).distinct().toList();
+        if (jars.isEmpty()) return;
+        String line = "Apache Kafka's classes are on the class path beside Moldau's of the same names, and the two do"
+                + " not mix: exclude them (" + String.join(", ", jars) + ").";
+        Logger log = LoggerFactory.getLogger(ApacheBeside.class);
+        if (log instanceof NOPLogger) System.err.println(line);
+        else log.warn(line);
+    }
+
+    private static String jarOf(URL resource) {
+        return resource.getPath().replaceFirst("!?/kafka/[^/]+$", "").replaceFirst("^file:", "");
+    }
+}

@@ -1,0 +1,49 @@
+package org.apache.kafka.clients;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.LoggerFactory;
+
+/// The inside of Apache's client with which Camel checks its brokers before a route starts.
+public final class ClientUtils {
+    private static final String SETTING = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
+
+    private ClientUtils() {}
+
+    /// The addresses of those servers whose names are known.
+    ///
+    /// @param lookup a value of `client.dns.lookup`
+    /// @throws ConfigException if one is not `host:port`, or none is known
+    public static List<InetSocketAddress> parseAndValidateAddresses(List<String> servers, String lookup) {
+        boolean isCanonical =
+                ClientDnsLookup.forConfig(lookup) == ClientDnsLookup.RESOLVE_CANONICAL_BOOTSTRAP_SERVERS_ONLY;
+        var addresses = new ArrayList<InetSocketAddress>();
+        for (String server : servers) {
+            if (server == null || server.isEmpty()) continue;
+            try {
+                addresses.addAll(resolved(server, isCanonical));
+            } catch (IllegalArgumentException _) {
+                throw new ConfigException(SETTING, server, "a server is host:port, with a port up to 65535");
+            } catch (UnknownHostException _) {
+                LoggerFactory.getLogger(ClientUtils.class).warn("The name of the server {} is not known.", server);
+            }
+        }
+        if (addresses.isEmpty()) throw new ConfigException(SETTING, servers, "it names no server that is known");
+        return addresses;
+    }
+
+    private static List<InetSocketAddress> resolved(String server, boolean isCanonical) throws UnknownHostException {
+        String host = Utils.getHost(server);
+        if (host == null) throw new IllegalArgumentException(server);
+        int port = Utils.getPort(server);
+        if (!isCanonical) return List.of(new InetSocketAddress(InetAddress.getByName(host), port));
+        return Arrays.stream(InetAddress.getAllByName(host))
+                .map(each -> new InetSocketAddress(each.getCanonicalHostName(), port)).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package moldau.swap.renamer;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.util.Set;
+
+/// The classes with which programs begin. Before one of them is used, `ApacheBeside` has a look at the class path.
+final class Entrances {
+    private static final ClassDesc LOOKOUT = ClassDesc.of("moldau.swap.ApacheBeside");
+    private static final Set<String> NAMES = Set.of(
+            "org/apache/kafka/common/config/ConfigDef",
+            "org/apache/kafka/clients/producer/KafkaProducer",
+            "org/apache/kafka/clients/consumer/KafkaConsumer",
+            "org/apache/kafka/clients/consumer/KafkaShareConsumer",
+            "org/apache/kafka/clients/admin/KafkaAdminClient",
+            "org/apache/kafka/streams/StreamsBuilder",
+            "org/apache/kafka/streams/Topology");
+
+    private Entrances() {}
+
+    /// The class as it is, or with the look at the start of its static initializer.
+    static byte[] watched(String name, byte[] classFile) {
+        if (!NAMES.contains(name)) return classFile;
+        ClassModel model = ClassFile.of().parse(classFile);
+        if (model.methods().stream().noneMatch(Entrances::isInitializer)) {
+            return ClassFile.of().transformClass(model, ClassTransform.endHandler(type -> type.withMethodBody(
+                    ConstantDescs.CLASS_INIT_NAME, ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
+                    code -> look(code).return_())));
+        }
+        return ClassFile.of().transformClass(model, ClassTransform.transformingMethodBodies(Entrances::isInitializer,
+                new CodeTransform() {
+                    @Override
+                    public void atStart(CodeBuilder code) {
+                        look(code);
+                    }
+
+                    @Override
+                    public void accept(CodeBuilder code, CodeElement element) {
+                        code.with(element);
+                    }
+                }));
+    }
+
+    private static boolean isInitializer(MethodModel method) {
+        return method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
+    }
+
+    private static CodeBuilder look(CodeBuilder code) {
+        return code.invokestatic(LOOKOUT, "warnOnce", ConstantDescs.MTD_void);
+    }
+}

@@ -1,0 +1,73 @@
+package moldau.swap.renamer;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/// `Renamer FOLDER CLASS_PATH` writes the classes of our modules into the folder, under the names of [SwapNames].
+public final class Renamer {
+    private static final String SERVICES = "META-INF/services/";
+    private static final String CLASS = ".class";
+
+    private final Path folder;
+
+    private Renamer(Path folder) {
+        this.folder = folder;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        if (arguments.length != 2) throw new IllegalArgumentException("usage: Renamer FOLDER CLASS_PATH");
+        var renamer = new Renamer(Path.of(arguments[0]));
+        renamer.forgetEarlierClasses();
+        for (String module : arguments[1].split(File.pathSeparator)) {
+            // Maven puts a module's own folder on each of its class paths.
+            if (!Path.of(module).equals(renamer.folder)) renamer.copyModule(Path.of(module));
+        }
+    }
+
+    /// A class that has left the source must leave the jar too.
+    private void forgetEarlierClasses() throws IOException {
+        if (!Files.exists(folder)) return;
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path each : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        }
+    }
+
+    /// @param module its jar, or its folder of classes where the build has not packed them
+    private void copyModule(Path module) throws IOException {
+        try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module)) {
+            Path root = jar == null ? module : jar.getPath("/");
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path each : files.filter(Files::isRegularFile).toList()) {
+                    String path = root.relativize(each).toString().replace(File.separatorChar, '/');
+                    if (isForPrograms(path)) copy(each, SwapNames.in(path));
+                }
+            }
+        }
+    }
+
+    /// What tells of the module's own jar is not, nor is the simulated machine.
+    private static boolean isForPrograms(String path) {
+        return path.startsWith("META-INF/") ? path.startsWith(SERVICES) : !path.startsWith("moldau/base/sim/");
+    }
+
+    private void copy(Path file, String path) throws IOException {
+        Path target = folder.resolve(path);
+        if (!Files.isDirectory(target.getParent())) Files.createDirectories(target.getParent());
+        if (path.startsWith(SERVICES)) {
+            Files.writeString(target, SwapNames.in(Files.readString(file)));
+        } else if (path.endsWith(CLASS)) {
+            String name = path.substring(0, path.length() - CLASS.length());
+            byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
+            byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
+            Files.write(target, Entrances.watched(name, linkable));
+        } else {
+            Files.copy(file, target);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package moldau.swap.trials;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// The jars that stand in for Apache's, as class files.
+class LinkingTest {
+    private static CompiledClasses swapped;
+
+    @BeforeAll
+    static void read() throws IOException {
+        assertEquals(3, TestedJars.SWAPPED.size(), TestedJars.SWAPPED.toString());
+        swapped = new CompiledClasses(TestedJars.SWAPPED);
+    }
+
+    @Test
+    void whatDoesNotLinkIsListedWithItsReason() throws IOException {
+        assertEquals(3, TestedJars.APACHES.size(), TestedJars.APACHES.toString());
+        Set<String> failures = LinkFailures.between(new CompiledClasses(TestedJars.APACHES), swapped);
+        var unexplained = new TreeSet<>(failures);
+        for (String entry : listed()) {
+            // A star stands for anything.
+            Predicate<String> isMeant = Pattern.compile(Pattern.quote(entry).replace("*", "\\E.*\\Q"))
+                    .asMatchPredicate();
+            assertTrue(failures.stream().anyMatch(isMeant), "in unlinked.tsv, but it links: " + entry);
+            unexplained.removeIf(isMeant);
+        }
+        assertEquals("", String.join("\n", unexplained), "without a reason in unlinked.tsv");
+    }
+
+    @Test
+    void noNameOfOurOrdinaryJarsIsLeft() {
+        Predicate<String> isOrdinary = Pattern.compile("moldau[./](base|wire|client|streams)[./][\\w./]*?\\b[A-Z]")
+                .asPredicate();
+        var left = new TreeSet<String>();
+        for (String name : swapped.names()) {
+            assertTrue(name.startsWith("org/apache/kafka/") || name.startsWith("moldau/swap/"), name);
+            for (PoolEntry each : swapped.find(name).orElseThrow().constantPool()) {
+                if (each instanceof Utf8Entry text && isOrdinary.test(text.stringValue())) left.add(name + ": " + text);
+            }
+        }
+        assertEquals(Set.of(), left);
+    }
+
+    private static List<String> listed() throws IOException {
+        try (InputStream table = LinkingTest.class.getResourceAsStream("unlinked.tsv")) {
+            return new String(table.readAllBytes(), UTF_8).lines().map(line -> line.substring(0, line.indexOf('\t')))
+                    .toList();
+        }
+    }
+}
