@@ -11,6 +11,7 @@ import moldau.client.common.metrics.Measurable;
 import moldau.client.common.metrics.MetricValueProvider;
 import moldau.client.common.metrics.Metrics;
 import moldau.client.common.metrics.Sensor;
+import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.metrics.stats.Max;
 import moldau.client.common.utils.Time;
 
@@ -34,8 +35,9 @@ public final class MetricGroup {
         return metrics.metricName(name, group, description, tags);
     }
 
-    /// A number as it is now, or a total. NaN says that it is not known.
+    /// A number as it is now, or a total if its name ends so. NaN says that it is not known.
     public MetricGroup gauge(String name, String description, DoubleSupplier value) {
+        if (name.endsWith("-total")) return add(name, description, CumulativeSum.over(value));
         return add(name, description, (Measurable) (_, _) -> value.getAsDouble());
     }
 

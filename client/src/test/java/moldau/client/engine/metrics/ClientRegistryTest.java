@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import moldau.client.common.metrics.Sensor;
+import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.metrics.stats.Rate;
 import moldau.client.common.utils.Time;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,16 @@ class ClientRegistryTest {
                 assertEquals(perSecond, read(group, "sensed-rate"), perSecond * 0.05);
             }
             assertEquals(107 * 120, read(group, "sent-total"));
+        }
+    }
+
+    @Test
+    void aTotalIsOfTheClassByWhichMicrometerKnowsCounters() {
+        try (registry) {
+            MetricGroup group = registry.group("g").meter("sent", "", () -> 7);
+            assertEquals(CumulativeSum.class,
+                    registry.metrics().metric(group.name("sent-total", "")).measurable().getClass());
+            assertEquals(7, read(group, "sent-total"));
         }
     }
 

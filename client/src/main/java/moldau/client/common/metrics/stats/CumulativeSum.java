@@ -1,17 +1,27 @@
 package moldau.client.common.metrics.stats;
 
+import java.util.function.DoubleSupplier;
 import moldau.client.common.metrics.MeasurableStat;
 import moldau.client.common.metrics.MetricConfig;
 
 /// The sum of all values so far.
 public class CumulativeSum implements MeasurableStat {
     private double sum;
+    /// Null where all values are recorded here.
+    private DoubleSupplier counter;
 
     public CumulativeSum() {
     }
 
     public CumulativeSum(double value) {
         sum = value;
+    }
+
+    /// A sum that is counted elsewhere. It is of this very class, by which Micrometer tells a counter from a gauge.
+    public static CumulativeSum over(DoubleSupplier counter) {
+        var total = new CumulativeSum();
+        total.counter = counter;
+        return total;
     }
 
     @Override
@@ -21,11 +31,15 @@ public class CumulativeSum implements MeasurableStat {
 
     @Override
     public double measure(MetricConfig config, long now) {
-        return sum;
+        return total();
+    }
+
+    private double total() {
+        return counter == null ? sum : sum + counter.getAsDouble();
     }
 
     @Override
     public String toString() {
-        return getClass().getSimpleName() + "(" + sum + ")";
+        return getClass().getSimpleName() + "(" + total() + ")";
     }
 }
