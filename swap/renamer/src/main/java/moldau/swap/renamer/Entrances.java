@@ -34,18 +34,17 @@ final class Entrances {
                     ConstantDescs.CLASS_INIT_NAME, ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
                     code -> look(code).return_())));
         }
-        return ClassFile.of().transformClass(model, ClassTransform.transformingMethodBodies(Entrances::isInitializer,
-                new CodeTransform() {
-                    @Override
-                    public void atStart(CodeBuilder code) {
-                        look(code);
-                    }
+        return CodeChanges.applied(model, Entrances::isInitializer, new CodeTransform() {
+            @Override
+            public void atStart(CodeBuilder code) {
+                look(code);
+            }
 
-                    @Override
-                    public void accept(CodeBuilder code, CodeElement element) {
-                        code.with(element);
-                    }
-                }));
+            @Override
+            public void accept(CodeBuilder code, CodeElement element) {
+                code.with(element);
+            }
+        });
     }
 
     private static boolean isInitializer(MethodModel method) {

@@ -59,12 +59,12 @@ final class SupplierBridges {
         // Few classes speak of suppliers at all, and only those are worth taking apart.
         if (!new String(classFile, ISO_8859_1).contains("ProcessorSupplier")) return classFile;
         ClassModel model = ClassFile.of().parse(classFile);
-        ClassTransform change = ClassTransform.transformingMethodBodies(SupplierBridges::makesSuppliers,
-                SupplierBridges::retypeLambda);
         for (Supplied each : SUPPLIED) {
-            if (name.equals(each.supplier())) change = change.andThen(ClassTransform.endHandler(to -> add(to, each)));
+            if (name.equals(each.supplier())) {
+                return ClassFile.of().transformClass(model, ClassTransform.endHandler(type -> add(type, each)));
+            }
         }
-        return ClassFile.of().transformClass(model, change);
+        return CodeChanges.applied(model, SupplierBridges::makesSuppliers, SupplierBridges::retypeLambda);
     }
 
     private static void add(ClassBuilder supplier, Supplied supplied) {

@@ -126,9 +126,9 @@ public final class KafkaProgram {
         var texts = Serdes.String();
         try (var driver = new TopologyTestDriver(counting(all), all)) {
             var words = driver.createInputTopic("words", texts.serializer(), texts.serializer());
+            var counts = driver.createOutputTopic("counts", texts.deserializer(), texts.deserializer());
             for (String key : List.of("elbe", "eger", "elbe")) words.pipeInput(key, "x");
-            System.out.println("driven "
-                    + driver.createOutputTopic("counts", texts.deserializer(), texts.deserializer()).readValuesToList());
+            System.out.println("driven " + counts.readValuesToList());
         }
     }
 

@@ -1,6 +1,7 @@
 package moldau.swap.trials;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,6 +58,22 @@ class LinkingTest {
             }
         }
         assertEquals(Set.of(), left);
+    }
+
+    /// In some of these classes the build has changed code, which no compiler has seen since.
+    @Test
+    void theJvmAcceptsTheClassesOfStreamsAndTheClients() throws Exception {
+        var places = new ArrayList<URL>();
+        for (Path each : TestedJars.SWAPPED) places.add(each.toUri().toURL());
+        for (Path each : TestedJars.LIBRARIES) places.add(each.toUri().toURL());
+        try (var loader = new URLClassLoader(places.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            for (String name : swapped.names()) {
+                // The pages of a store want Jetty, which a program adds by itself.
+                if (!name.matches(".*/(streams/(?!engine/http/).*|Kafka\\w+|ConfigDef)")) continue;
+                // Asking for its constructors links a class, and so verifies it.
+                assertDoesNotThrow(() -> loader.loadClass(name.replace('/', '.')).getDeclaredConstructors(), name);
+            }
+        }
     }
 
     private static List<String> listed() throws IOException {
