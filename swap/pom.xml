@@ -28,9 +28,8 @@
           <artifactId>exec-maven-plugin</artifactId>
           <executions>
             <execution>
-              <!-- Each module appends the class path of those that it is made of. -->
+              <!-- A module that wants it gives the phase, and appends the class path of those that it is made of. -->
               <id>rename</id>
-              <phase>generate-resources</phase>
               <goals><goal>exec</goal></goals>
               <configuration>
                 <executable>java</executable>

@@ -28,6 +28,7 @@
         <executions>
           <execution>
             <id>rename</id>
+            <phase>generate-resources</phase>
             <configuration>
               <arguments combine.children="append">
                 <classpath>
