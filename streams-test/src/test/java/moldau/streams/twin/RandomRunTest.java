@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import moldau.base.sim.KeptAnswers;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 class RandomRunTest {
     private static final int SEEDS = Integer.getInteger("streams.seeds", 200);
     private static final int FROM = Integer.getInteger("streams.from", 0);
+    private static final KeptAnswers KEPT = new KeptAnswers("kafka-streams-" + AppInfoParser.getVersion());
 
     /// Seeds that once gave something else.
     private static final long[] REMEMBERED = {};
@@ -39,7 +42,11 @@ class RandomRunTest {
     void randomProgramsGiveTheSameResults() {
         List<Long> differing = new ArrayList<>();
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {
-            if (!apache.apply(seed).equals(moldau.apply(seed))) differing.add(seed);
+            List<String> ours = moldau.apply(seed);
+            if (KEPT.of("run-" + seed).filter(ours::equals).isPresent()) continue;
+            List<String> theirs = apache.apply(seed);
+            KEPT.keep("run-" + seed, theirs);
+            if (!theirs.equals(ours)) differing.add(seed);
         }
         if (differing.isEmpty()) return;
         System.out.println("differing seeds: " + differing);
