@@ -255,7 +255,8 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     @Override
     public void close(Duration timeout) {
         Duration limited = Patience.limited(timeout);
-        if (user.isClosed()) return;
+        // A callback is refused also when it is closing that calls it.
+        if (user.isClosed() && !isCallingBack) return;
         run(() -> {
             // What was said is still sent, or records that are done would come again.
             boolean wasInterrupted = Thread.interrupted();

@@ -113,6 +113,20 @@ class ShareConsumerCallsTest {
     }
 
     @Test
+    void aCallbackCannotCloseEvenWhileTheWorkerCloses() throws Exception {
+        queue("closing", "a");
+        var heard = new ArrayList<IllegalStateException>();
+        var worker = worker("closing", "share.acknowledgement.mode", "explicit");
+        try (worker) {
+            worker.setAcknowledgementCommitCallback(
+                    (_, _) -> heard.add(assertThrows(IllegalStateException.class, worker::close)));
+            worker.poll(LONG).forEach(worker::acknowledge);
+        }
+        assertEquals(1, heard.size());
+        worker.close();
+    }
+
+    @Test
     void explicitlyEveryRecordNeedsAWordAndHasOne() throws Exception {
         queue("explicit", "a", "b", "c");
         try (var worker = worker("explicit", "share.acknowledgement.mode", "explicit")) {
