@@ -1,11 +1,14 @@
 package moldau.broker.partition;
 
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import moldau.base.metrics.Counter;
 import moldau.base.metrics.Histogram;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.state.share.Acknowledgement;
 
 /// What one shard counts of records that come and go, by topic and in all. Written on its loop, read by
 /// anybody.
@@ -26,6 +29,9 @@ public final class Traffic {
     private static final Metric SESSIONS_LOST = Metric.meter(
             SERVER, "FetchSessionCache", "IncrementalFetchSessionEvictionsPerSec",
             "Such readers that had to make room for others");
+    private static final Metric ACKNOWLEDGEMENTS = Metric.meter(
+            SERVER, "ShareGroupMetrics", "RecordAcknowledgementsPerSec",
+            "Records that members of share groups have acknowledged");
 
     /// One figure of a topic.
     private enum Figure {
@@ -70,8 +76,16 @@ public final class Traffic {
         private final Counter replicationOut = new Counter();
     }
 
+    /// @param ackType the tag that Kafka gives this kind of acknowledgement
+    private record Acknowledged(String ackType, Counter records) {}
+
     private final OfTopic all = new OfTopic();
     private final ConcurrentHashMap<String, OfTopic> topics = new ConcurrentHashMap<>();
+    private final Map<Acknowledgement.Kind, Acknowledged> acknowledged = new EnumMap<>(Map.of(
+            Acknowledgement.Kind.ACCEPT, new Acknowledged("Accept", new Counter()),
+            Acknowledgement.Kind.RELEASE, new Acknowledged("Release", new Counter()),
+            Acknowledgement.Kind.REJECT, new Acknowledged("Reject", new Counter()),
+            Acknowledgement.Kind.RENEW, new Acknowledged("Renew", new Counter())));
     private final Counter isrShrinks = new Counter();
     private final Counter isrExpands = new Counter();
     private final Histogram flushes = new Histogram();
@@ -121,6 +135,12 @@ public final class Traffic {
         all.bytesOut.add(bytes);
     }
 
+    /// What a member of a share group has said counts. A gap is no record.
+    public void acknowledged(Acknowledgement said) {
+        if (said.kind() == Acknowledgement.Kind.GAP) return;
+        acknowledged.get(said.kind()).records().add(said.last() - said.first() + 1);
+    }
+
     /// Records are sent to another broker.
     public void copiedOut(long bytes) {
         all.replicationOut.add(bytes);
@@ -160,6 +180,9 @@ public final class Traffic {
             to.count(each.metric, each.counter.apply(all).count());
             if (!each.isOfTopics()) continue;
             topics.forEach((topic, of) -> to.count(each.metric, each.counter.apply(of).count(), "topic", topic));
+        }
+        for (Acknowledged each : acknowledged.values()) {
+            to.count(ACKNOWLEDGEMENTS, each.records().count(), "ackType", each.ackType());
         }
         to.count(ISR_SHRINKS, isrShrinks.count());
         to.count(ISR_EXPANDS, isrExpands.count());

@@ -63,9 +63,14 @@ public final class SharePartitions implements Component {
             Consumer<Objection> answer) {
         short error = check(key);
         HostedShare share = hosted.get(key);
-        if (error != Errors.NONE) answer.accept(new Objection(error, null));
-        else if (share == null) answer.accept(HostedShare.NOTHING_HELD);
-        else share.acknowledge(member, said, answer);
+        if (error != Errors.NONE || share == null) {
+            answer.accept(error != Errors.NONE ? new Objection(error, null) : HostedShare.NOTHING_HELD);
+            return;
+        }
+        share.acknowledge(member, said, objection -> {
+            if (objection == null) said.forEach(shard.traffic()::acknowledged);
+            answer.accept(objection);
+        });
     }
 
     /// Gives others what a member holds.

@@ -24,7 +24,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -137,6 +139,31 @@ class MetricsTest {
             double most = (System.currentTimeMillis() - began + AGE_MS) / 1e3;
             assertTrue(seconds >= AGE_MS / 1e3 && seconds <= most, seconds + " of " + most + " s behind");
         }
+        acknowledgementsAreCountedByRecord();
+    }
+
+    private static void acknowledgementsAreCountedByRecord() throws Exception {
+        try (Admin admin = Admin.create(properties(Map.of()))) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(
+                    new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"),
+                            AlterConfigOp.OpType.SET)))).all().get();
+        }
+        try (var worker = new KafkaShareConsumer<>(
+                properties(Map.of("group.id", "workers", "share.acknowledgement.mode", "explicit")),
+                new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            worker.subscribe(List.of("clicks"));
+            for (int taken = 0; taken < RECORDS; ) {
+                for (var each : worker.poll(Duration.ofSeconds(1))) {
+                    worker.acknowledge(each, taken++ < READ ? AcknowledgeType.ACCEPT : AcknowledgeType.REJECT);
+                }
+            }
+            worker.commitSync();
+        }
+        Scrape told = Scrape.of(pages);
+        String name = "kafka_server_sharegroupmetrics_recordacknowledgements_total";
+        assertEquals(READ, told.one(name + "{ackType=\"Accept\"}"));
+        assertEquals(RECORDS - READ, told.one(name + "{ackType=\"Reject\"}"));
+        assertEquals(0, told.one(name + "{ackType=\"Release\"}"));
     }
 
     private static double requests(Scrape told, String api) {
