@@ -2,7 +2,10 @@ package moldau.base.os;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import moldau.base.Loop;
@@ -14,6 +17,7 @@ import moldau.base.Work;
 /// busy lane holds one thread at most.
 final class OsWork implements Work {
     private static final long IDLE_NANOS = 10_000_000_000L;
+    private static final long END_MS_MAX = 1_000;
 
     private final int threadsMax;
     private final String name;
@@ -21,8 +25,8 @@ final class OsWork implements Work {
     private final Condition filled = lock.newCondition();
     private final ArrayDeque<Item> ready = new ArrayDeque<>();
     private final Map<Object, ArrayDeque<Item>> lanes = new HashMap<>();
+    private final Set<Thread> idle = new HashSet<>();
     private int threads;
-    private int idle;
     private int started;
     private boolean stopped;
 
@@ -48,7 +52,7 @@ final class OsWork implements Work {
                 lanes.put(lane, new ArrayDeque<>(2));
             }
             ready.add(item);
-            if (idle >= ready.size()) {
+            if (idle.size() >= ready.size()) {
                 filled.signal();
             } else if (threads < threadsMax) {
                 threads++;
@@ -95,13 +99,13 @@ final class OsWork implements Work {
             }
             long left = IDLE_NANOS;
             while (ready.isEmpty() && !stopped && left > 0) {
-                idle++;
+                idle.add(Thread.currentThread());
                 try {
                     left = filled.awaitNanos(left);
                 } catch (InterruptedException e) {
                     // Nobody interrupts these threads but user code that should not.
                 } finally {
-                    idle--;
+                    idle.remove(Thread.currentThread());
                 }
             }
             Item item = ready.poll();
@@ -112,14 +116,22 @@ final class OsWork implements Work {
         }
     }
 
-    /// Takes no more jobs; those queued are done first.
+    /// Takes no more jobs; those queued are done first. Threads without a job have ended when this returns, since
+    /// containers and tests look for threads that a closed client has left.
     void stop() {
+        List<Thread> ending;
         lock.lock();
         try {
             stopped = true;
             filled.signalAll();
+            ending = ready.isEmpty() ? List.copyOf(idle) : List.of();
         } finally {
             lock.unlock();
+        }
+        try {
+            for (Thread each : ending) each.join(END_MS_MAX);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
