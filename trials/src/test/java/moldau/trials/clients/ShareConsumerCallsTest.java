@@ -185,6 +185,43 @@ class ShareConsumerCallsTest {
     }
 
     @Test
+    void thePollThatRenewsReturnsNothingAndTheNextOneTellsOfTheNewLock() throws Exception {
+        queue("renewed", "a");
+        set("renewed", "share.record.lock.duration.ms", "4000");
+        try (var worker = worker("renewed", "share.acknowledgement.mode", "explicit")) {
+            worker.poll(LONG).forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
+            set("renewed", "share.record.lock.duration.ms", "50000");
+            assertTrue(worker.poll(LONG).isEmpty());
+            ConsumerRecords<String, String> again = worker.poll(LONG);
+            assertEquals("a#1", shown(again));
+
+            set("renewed", "share.record.lock.duration.ms", "60000");
+            for (int before; (before = worker.acquisitionLockTimeoutMs().orElseThrow()) != 60_000; ) {
+                again.forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
+                worker.commitSync();
+                assertEquals(Optional.of(before), worker.acquisitionLockTimeoutMs());
+                assertEquals("a#1", shown(worker.poll(LONG)));
+            }
+        }
+    }
+
+    @Test
+    void whatIsRenewedInSeveralCommitsComesAgainInOnePollAndInOrder() throws Exception {
+        queue("singly", "a", "b", "c");
+        try (var worker = worker("singly", "share.acknowledgement.mode", "explicit")) {
+            for (var each : worker.poll(LONG).records(new TopicPartition("singly", 0)).reversed()) {
+                worker.acknowledge(each, AcknowledgeType.RENEW);
+                worker.commitSync();
+            }
+            ConsumerRecords<String, String> again = worker.poll(LONG);
+            assertEquals("a#1 b#1 c#1", shown(again));
+            again.forEach(worker::acknowledge);
+            worker.commitSync();
+            assertEquals(3, progress("singly").startOffset());
+        }
+    }
+
+    @Test
     void twoWorkersShareABatchIfTheNumberIsALimitAndAThirdIsOneTooMany() throws Exception {
         queue("exact", "a", "b", "c", "d", "e");
         try (var one = worker("exact", "share.acquire.mode", "record_limit", "max.poll.records", "2");

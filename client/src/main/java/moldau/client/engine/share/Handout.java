@@ -1,6 +1,7 @@
 package moldau.client.engine.share;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,6 +73,16 @@ final class Handout<R> {
     private void append(Entry<R> entry) {
         assert entries.isEmpty() || entries.getLast().last < entry.first : entry.first;
         entries.add(entry);
+    }
+
+    /// Takes over the records of `other`, if they are of the same partition and broker.
+    ///
+    /// @return whether they are
+    boolean absorb(Handout<R> other) {
+        if (other.broker != broker || !other.partition.equals(partition)) return false;
+        entries.addAll(other.entries);
+        entries.sort(Comparator.comparingLong(each -> each.first));
+        return true;
     }
 
     /// A poll throws this in place of handing out anything.

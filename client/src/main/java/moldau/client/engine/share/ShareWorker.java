@@ -72,7 +72,9 @@ public final class ShareWorker<R> {
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
     private int lastAsked = -1;
+    /// As a broker has last said, and as it was when the last poll ended.
     private int lockMs = -1;
+    private int polledLockMs = -1;
     private long wantedMax = Long.MAX_VALUE;
 
     private record Fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {}
@@ -184,14 +186,17 @@ public final class ShareWorker<R> {
         long deadlineMs = nowMs + timeout.toMillis();
         gather();
         held.clear();
-        // Handed back at once, renewed records would be renewed again at once, thousands of times a second.
+        // As in Kafka, the poll that renews records does not return them: they would be renewed again at once,
+        // thousands of times a second. It ends in time for the next one to find them still locked.
         boolean renews = unsent.values().stream().flatMap(List::stream).anyMatch(it -> !it.renewed().isEmpty());
-        long renewedAtMs = renews ? nowMs + Math.max(0, lockMs) / 2 : nowMs;
+        long halfLockMs = nowMs + Math.max(0, lockMs) / 2;
         try {
             while (true) {
                 member.polled();
                 context.inbox().runAll();
-                if (!isRenewing() && (renewed.isEmpty() || links.nowMs() >= renewedAtMs)) {
+                boolean holdsBack = renews && !renewed.isEmpty();
+                if (holdsBack && links.nowMs() >= halfLockMs) return Map.of();
+                if (!holdsBack && !isRenewing()) {
                     Map<TopicPartition, List<R>> taken = take();
                     if (!taken.isEmpty()) return taken;
                     fetch();
@@ -203,6 +208,7 @@ public final class ShareWorker<R> {
                 context.inbox().await(Math.min(leftMs, LOOK_MS));
             }
         } finally {
+            polledLockMs = lockMs;
             sendUnsent();
         }
     }
@@ -335,9 +341,9 @@ public final class ShareWorker<R> {
         return outcomes.poll();
     }
 
-    /// How long records stay locked, as a broker has last said.
+    /// How long the records of the last poll stay locked.
     public OptionalInt lockMs() {
-        return lockMs > 0 ? OptionalInt.of(lockMs) : OptionalInt.empty();
+        return polledLockMs > 0 ? OptionalInt.of(polledLockMs) : OptionalInt.empty();
     }
 
     public Counts counts() {
@@ -363,6 +369,12 @@ public final class ShareWorker<R> {
         }
     }
 
+    /// A poll takes one handout of a partition, and all that were renewed are due.
+    private void handAgain(Handout<R> handout) {
+        for (Handout<R> each : renewed) if (each.absorb(handout)) return;
+        renewed.add(handout);
+    }
+
     private final class Answers implements LeaderSession.Listener<R> {
         @Override
         public void acknowledged(Handout.Verdicts<R> verdicts, Refused failure) {
@@ -372,7 +384,7 @@ public final class ShareWorker<R> {
             for (Handout.Range each : verdicts.ranges()) count += each.last() - each.first() + 1;
             counts.acknowledgements.addAndGet(count);
             if (failure != null) counts.failedAcknowledgements.addAndGet(count);
-            else if (!verdicts.renewed().isEmpty()) renewed.add(verdicts.renewed());
+            else if (!verdicts.renewed().isEmpty()) handAgain(verdicts.renewed());
             Set<Long> offsets = keepsOutcomes ? verdicts.offsets() : Set.of();
             if (!offsets.isEmpty()) outcomes.add(new Outcome(verdicts.partition(), offsets, failure));
         }
