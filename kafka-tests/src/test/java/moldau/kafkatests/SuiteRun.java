@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class SuiteRun {
     private static final int SECONDS_OF_A_TEST = 180;
     /// The nodes of each job have a thousand ports, below those that the trials take.
-    private static final int FIRST_PORT = 4_000;
+    private static final int FIRST_PORT = Integer.getInteger("kafka.tests.port", 4_000);
     private static final int JOBS_MAX = 6;
     private static final List<String> OPENED = List.of("java.lang", "java.nio", "java.nio.file", "java.util",
             "java.util.concurrent", "java.util.regex", "java.util.stream", "java.text", "java.time");
@@ -45,8 +45,8 @@ final class SuiteRun {
         var results = new ArrayList<Result>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<List<Result>>> running = IntStream.range(0, count).mapToObj(job -> threads.submit(() -> job(job,
-                    IntStream.range(0, classes.size()).filter(at -> at % count == job).mapToObj(classes::get).toList())))
-                    .toList();
+                    IntStream.range(0, classes.size()).filter(at -> at % count == job).mapToObj(classes::get)
+                            .toList()))).toList();
             for (Future<List<Result>> each : running) results.addAll(each.get());
         }
         return results;

@@ -3,6 +3,7 @@ package org.apache.kafka.common.test.junit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.kafkatests.ClusterLayout;
 import moldau.kafkatests.NodeProcesses;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.test.ClusterInstance;
@@ -72,18 +73,17 @@ public class RaftClusterInvocationContext implements TestTemplateInvocationConte
                 if (config.metadataVersion() != MetadataVersion.latestTesting()
                         && config.metadataVersion() != MetadataVersion.latestProduction())
                     features.put("metadata.version", config.metadataVersion().featureLevel());
-                nodes =
-                        new NodeProcesses(
-                                config.numBrokers(),
-                                config.numControllers(),
-                                combined,
-                                config.numDisksPerBroker(),
-                                config.brokerListenerName().value(),
-                                config.controllerListenerName().value(),
-                                config.brokerSecurityProtocol() == SecurityProtocol.SASL_PLAINTEXT,
-                                new HashMap<>(config.serverProperties()),
-                                config.perServerOverrideProperties(),
-                                features);
+                nodes = new NodeProcesses(new ClusterLayout(
+                        config.numBrokers(),
+                        config.numControllers(),
+                        combined,
+                        config.numDisksPerBroker(),
+                        config.brokerListenerName().value(),
+                        config.controllerListenerName().value(),
+                        config.brokerSecurityProtocol() == SecurityProtocol.SASL_PLAINTEXT,
+                        new HashMap<>(config.serverProperties()),
+                        config.perServerOverrideProperties(),
+                        features));
             }
             return nodes;
         }

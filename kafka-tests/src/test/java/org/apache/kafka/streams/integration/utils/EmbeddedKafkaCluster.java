@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import moldau.kafkatests.ClusterLayout;
 import moldau.kafkatests.NodeProcesses;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -67,9 +68,8 @@ public class EmbeddedKafkaCluster {
             long startNanos) {
         Map<String, Object> p = new HashMap<>(DEFAULTS);
         config.forEach((k, v) -> p.put((String) k, v));
-        nodes =
-                new NodeProcesses(
-                        brokers, 1, true, 1, "EXTERNAL", "CONTROLLER", false, p, own, Map.of());
+        nodes = new NodeProcesses(
+                new ClusterLayout(brokers, 1, true, 1, "EXTERNAL", "CONTROLLER", false, p, own, Map.of()));
         time = new MockTime(startMs, startNanos);
     }
 
