@@ -186,8 +186,10 @@ public final class NodeProcesses implements AutoCloseable {
         try {
             admin().createTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof TopicExistsException)) // some tests create one twice
-            throw new AssertionError("kit: topic " + topic.name() + " not created: " + e, e);
+            // Some tests create one twice.
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw new AssertionError("kit: topic " + topic.name() + " not created: " + e, e);
+            }
         } catch (Exception e) {
             throw new AssertionError("kit: topic " + topic.name() + " not created: " + e, e);
         }
