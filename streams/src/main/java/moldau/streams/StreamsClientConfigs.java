@@ -3,6 +3,7 @@ package moldau.streams;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import moldau.client.admin.AdminClientConfig;
 import moldau.client.common.config.ConfigDef;
@@ -12,7 +13,7 @@ import moldau.client.producer.ProducerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An application's settings as clients under Kafka's names take them. From weak to strong: the presets of Streams,
+/// The settings of the clients that an application opens. From weak to strong: the presets of Streams,
 /// what is given plainly, what is given with a client's prefix, and what Streams cannot work without.
 record StreamsClientConfigs(StreamsConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsConfig.class);
@@ -56,7 +57,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         Map<String, Object> settings = new HashMap<>(Map.of(
                 ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "1000", ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"));
         settings.putAll(given(ConsumerConfig.configNames(), StreamsConfig.CONSUMER_PREFIX));
-        settings.putAll(config.originalsWithPrefix(prefix));
+        settings.putAll(withoutNulls(config.originalsWithPrefix(prefix)));
         settings.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
         insist(settings, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
         insist(settings, ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
@@ -86,8 +87,7 @@ record StreamsClientConfigs(StreamsConfig config) {
     Map<String, Object> admin(String clientId) {
         Map<String, Object> settings = given(AdminClientConfig.configNames(), StreamsConfig.ADMIN_CLIENT_PREFIX);
         settings.putIfAbsent(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, true);
-        settings.put(StreamsConfig.CLIENT_ID_CONFIG, clientId);
-        return settings;
+        return named(settings, clientId);
     }
 
     int transactionTimeoutMs() {
@@ -110,9 +110,16 @@ record StreamsClientConfigs(StreamsConfig config) {
 
     /// Settings that no table knows go to every client: they are for the program's own plug-ins.
     private Map<String, Object> given(Set<String> known, String prefix) {
-        Map<String, Object> settings = new HashMap<>(config.originals());
+        Map<String, Object> settings = withoutNulls(config.originals());
         settings.keySet().removeIf(key -> !known.contains(key) && isOfTheLibrary(key));
-        settings.putAll(config.originalsWithPrefix(prefix));
+        settings.putAll(withoutNulls(config.originalsWithPrefix(prefix)));
+        return settings;
+    }
+
+    /// A null says nothing, so it does not hide a weaker value.
+    private static Map<String, Object> withoutNulls(Map<String, Object> given) {
+        Map<String, Object> settings = new HashMap<>(given);
+        settings.values().removeIf(Objects::isNull);
         return settings;
     }
 
@@ -123,10 +130,7 @@ record StreamsClientConfigs(StreamsConfig config) {
                 || key.startsWith(StreamsConfig.ADMIN_CLIENT_PREFIX);
     }
 
-    /// Producers and consumers of one application work on one cluster.
-    private Map<String, Object> named(Map<String, Object> settings, String clientId) {
-        String servers = StreamsConfig.BOOTSTRAP_SERVERS_CONFIG;
-        settings.put(servers, config.originals().get(servers));
+    private static Map<String, Object> named(Map<String, Object> settings, String clientId) {
         settings.put(StreamsConfig.CLIENT_ID_CONFIG, clientId);
         return settings;
     }

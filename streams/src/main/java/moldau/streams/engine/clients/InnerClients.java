@@ -1,11 +1,14 @@
 package moldau.streams.engine.clients;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
@@ -14,6 +17,7 @@ import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Shape;
 import moldau.client.config.AdminSettings;
+import moldau.client.config.Given;
 import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.producer.ProducerMetrics;
@@ -23,20 +27,25 @@ import moldau.streams.KafkaClientSupplier;
 import moldau.streams.StreamsConfig;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 
-/// Opens the clients of an instance. Their names are made as in Kafka Streams, for quotas and dashboards go by them.
+/// Opens the clients of an instance, with the settings that [StreamsConfig] has for them. Their names are made as in
+/// Kafka Streams, for quotas and dashboards go by them.
 public final class InnerClients {
     /// Settings that only clients with Kafka's interfaces obey.
     private static final List<String> HOOKS = List.of("interceptor.classes", "partitioner.class");
     private static final String BRIEF_MS = "5000";
+    /// A task writes much and waits for nothing: fewer and larger requests cost both sides less.
+    private static final String BATCH_BYTES = "131072";
+    private static final String READER_POLL_RECORDS = "10000";
 
     private final StreamsConfig config;
-    private final InnerClientSettings settings;
+    /// What the consumers in the group have in common.
+    private final Map<String, String> ofMembers;
     private final World world;
     private final KafkaClientSupplier supplier;
 
     public InnerClients(StreamsConfig config, World world, KafkaClientSupplier supplier) {
         this.config = config;
-        this.settings = new InnerClientSettings(config);
+        this.ofMembers = member("", 1).texts();
         this.world = world;
         this.supplier = supplier;
     }
@@ -58,13 +67,14 @@ public final class InnerClients {
     }
 
     public Admin admin(String instance) {
-        Settings parsed = Settings.parse(AdminSettings.TABLE, settings.admin(adminId(instance)).texts()).orThrow();
+        Map<String, String> texts = new Given(config.getAdminConfigs(adminId(instance))).texts();
+        Settings parsed = Settings.parse(AdminSettings.TABLE, texts).orThrow();
         return new Admin(Links.of(world, parsed, parsed.get(AdminSettings.DEFAULT_API_TIMEOUT_MS)));
     }
 
     /// For an errand after the instance has ended, which is not worth waiting long for.
     public static Admin briefAdmin(StreamsConfig config, String instance) {
-        Map<String, String> texts = new InnerClientSettings(config).admin(adminId(instance)).texts();
+        Map<String, String> texts = new Given(config.getAdminConfigs(adminId(instance))).texts();
         texts.putAll(Map.of("default.api.timeout.ms", BRIEF_MS, "request.timeout.ms", BRIEF_MS));
         return Admin.open(texts);
     }
@@ -73,41 +83,72 @@ public final class InnerClients {
     ///
     /// @param number of the thread, from 1
     public TaskConsumer consumer(String thread, int number) {
-        InnerClientSettings.OfClient its = settings.consumer(consumerId(thread), number);
+        Given its = member(consumerId(thread), number);
         if (isPlain(its)) return plain(its);
         AtomicReference<Assignor> assignor = new AtomicReference<>();
-        Map<String, Object> all = its.objects();
+        Map<String, Object> all = copy(its);
         all.put("partition.assignment.strategy", SuppliedAssignor.class.getName());
         all.put(SuppliedAssignor.SETTING, assignor);
         return new SuppliedTaskConsumer(supplier.getConsumer(all), assignor);
     }
 
     public TaskConsumer restoreConsumer(String thread) {
-        InnerClientSettings.OfClient its = settings.reader(restoreConsumerId(thread), "restore.consumer.");
-        return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getRestoreConsumer(its.objects()), null);
+        Given its = restoreReader(restoreConsumerId(thread));
+        return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getRestoreConsumer(copy(its)), null);
     }
 
     public TaskConsumer globalConsumer(String instance) {
-        InnerClientSettings.OfClient its = settings.reader(instance + "-global-consumer", "global.consumer.");
-        return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getGlobalConsumer(its.objects()), null);
+        Given its = reader(config.getGlobalConsumerConfigs(instance), StreamsConfig.GLOBAL_CONSUMER_PREFIX);
+        return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getGlobalConsumer(copy(its)), null);
     }
 
     /// Follows the changes of a store for one who asked over HTTP.
     public Consumer queryConsumer(String instance) {
-        return Consumer.open(world, settings.reader(instance + "-query-consumer", "restore.consumer.").texts());
+        return Consumer.open(world, restoreReader(instance + "-query-consumer").texts());
     }
 
     /// @param processId of the instance: under exactly-once, it takes its own transactions over
     public TaskProducer producer(String thread, int number, UUID processId) {
-        InnerClientSettings.OfClient its = settings.producer(producerId(thread), number, processId);
+        Map<String, Object> settings = config.getProducerConfigs(producerId(thread));
+        settings.putIfAbsent("batch.size", BATCH_BYTES);
+        if (config.exactlyOnce()) settings.put("transactional.id", applicationId() + "-" + processId + "-" + number);
+        Given its = new Given(settings);
         if (!isPlain(its)) {
-            return new SuppliedTaskProducer(() -> supplier.getProducer(its.objects()), config.exactlyOnce());
+            return new SuppliedTaskProducer(() -> supplier.getProducer(copy(its)), config.exactlyOnce());
         }
         return counted("kafka.producer", its, registry ->
                 new PlainTaskProducer(Producer.open(world, its.texts(), new ProducerMetrics(registry)), registry));
     }
 
-    private TaskConsumer plain(InnerClientSettings.OfClient its) {
+    private String applicationId() {
+        return config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
+    }
+
+    private Given member(String clientId, int number) {
+        Map<String, Object> settings = config.getMainConsumerConfigs(applicationId(), clientId, number);
+        settings.values().removeIf(Objects::isNull);
+        return new Given(settings);
+    }
+
+    private Given restoreReader(String clientId) {
+        return reader(config.getRestoreConsumerConfigs(clientId), StreamsConfig.RESTORE_CONSUMER_PREFIX);
+    }
+
+    /// A consumer that reads whole topics takes much at a time, and goes on with what retention has left.
+    private Given reader(Map<String, Object> settings, String prefix) {
+        if (!isGiven("max.poll.records", StreamsConfig.CONSUMER_PREFIX, prefix)) {
+            settings.put("max.poll.records", READER_POLL_RECORDS);
+        }
+        settings.put("auto.offset.reset", "earliest");
+        return new Given(settings);
+    }
+
+    private boolean isGiven(String key, String... prefixes) {
+        Map<String, Object> given = config.originals();
+        return given.get(key) != null || Stream.of(prefixes).anyMatch(each -> given.get(each + key) != null);
+    }
+
+    private TaskConsumer plain(Given its) {
         String group = its.texts().get("group.id");
         return counted("kafka.consumer", its, registry -> {
             ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
@@ -117,8 +158,8 @@ public final class InnerClients {
     }
 
     /// Opens a client with metrics and reporters of its own, as one of Kafka's has.
-    private static <C> C counted(String namespace, InnerClientSettings.OfClient its, Function<ClientRegistry, C> open) {
-        ClientRegistry registry = new ClientRegistry(namespace, its.texts().get("client.id"), its.objects());
+    private static <C> C counted(String namespace, Given its, Function<ClientRegistry, C> open) {
+        ClientRegistry registry = new ClientRegistry(namespace, its.texts().get("client.id"), its.values());
         try {
             return open.apply(registry);
         } catch (RuntimeException failure) {
@@ -127,7 +168,12 @@ public final class InnerClients {
         }
     }
 
-    private boolean isPlain(InnerClientSettings.OfClient its) {
+    /// Suppliers change the map that they are handed.
+    private static Map<String, Object> copy(Given its) {
+        return new HashMap<>(its.values());
+    }
+
+    private boolean isPlain(Given its) {
         Map<String, String> texts = its.texts();
         return supplier.getClass() == DefaultKafkaClientSupplier.class
                 && HOOKS.stream().allMatch(each -> texts.getOrDefault(each, "").isEmpty());
@@ -135,7 +181,7 @@ public final class InnerClients {
 
     /// Where sources begin that neither have a committed offset nor say it themselves: `auto.offset.reset`.
     public AutoOffsetReset reset() {
-        String policy = settings.consumer("", 1).texts().get("auto.offset.reset");
+        String policy = ofMembers.get("auto.offset.reset");
         return switch (policy) {
             case "earliest" -> AutoOffsetReset.earliest();
             case "latest" -> AutoOffsetReset.latest();
@@ -147,14 +193,12 @@ public final class InnerClients {
 
     /// Whether the threads have names in their group that outlast them: `group.instance.id`.
     public boolean isStatic() {
-        return settings.consumer("", 1).texts().containsKey("group.instance.id");
+        return ofMembers.containsKey("group.instance.id");
     }
 
     /// Whether results go as soon as there is nothing else to do. Not if the program says how long they are to
     /// wait, and not if nobody may read them before they are committed.
     public boolean sendsWhenIdle() {
-        boolean isSet = config.originals().containsKey("linger.ms")
-                || config.originalsWithPrefix("producer.").containsKey("linger.ms");
-        return !isSet && !config.exactlyOnce();
+        return !isGiven("linger.ms", StreamsConfig.PRODUCER_PREFIX) && !config.exactlyOnce();
     }
 }
