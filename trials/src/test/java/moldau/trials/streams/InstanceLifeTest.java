@@ -140,6 +140,23 @@ class InstanceLifeTest {
         lab.write("prices", "tea=3");
 
         Lab.until("in both", () -> instances.stream().allMatch(each -> "3".equals(stored(each, "prices", "tea"))));
+        assertEquals(1, instances.stream().flatMap(each -> each.metrics().values().stream())
+                .filter(each -> each.metricName().name().equals("standby-updating-tasks"))
+                .mapToDouble(each -> (double) each.metricValue()).sum());
+    }
+
+    @Test
+    void aRunningInstanceGivesViewsOfPartitionsThatAreNotHere() throws Exception {
+        lab.create("viewed", 1);
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("viewed", Materialized.as(Stores.inMemoryKeyValueStore("viewed")));
+        KafkaStreams streams = started(builder, settings("viewed"));
+        Lab.untilRunning(streams);
+
+        var view = streams.store(StoreQueryParameters.fromNameAndType(
+                "viewed", QueryableStoreTypes.<String, String>keyValueStore()).withPartition(1));
+
+        assertThrows(InvalidStateStoreException.class, () -> view.get("tea"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -44,7 +45,14 @@ final class Lab implements AutoCloseable {
 
     /// On a node of ours, in this process.
     static Lab ours(Path home) {
-        LoneNode node = new LoneNode(home, Map.of("group.initial.rebalance.delay.ms", "0"));
+        return ours(home, Map.of());
+    }
+
+    /// The same, with settings of the node.
+    static Lab ours(Path home, Map<String, String> more) {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.put("group.initial.rebalance.delay.ms", "0");
+        LoneNode node = new LoneNode(home, settings);
         return new Lab(home, node, node.address());
     }
 

@@ -1,6 +1,8 @@
 package moldau.streams.engine.metrics;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import moldau.client.engine.metrics.MetricGroup;
 
@@ -9,6 +11,7 @@ public final class ThreadMeters implements AutoCloseable {
     private static final double NANOS_A_MS = 1e6;
 
     private final MetricGroup group;
+    private final MetricGroup filling;
     private final RecentValues pollMs;
     private final RecentValues polledRecords;
     private final RecentValues processMs;
@@ -25,6 +28,8 @@ public final class ThreadMeters implements AutoCloseable {
         long startedNanos = System.nanoTime();
         DoubleSupplier ageMs = () -> (System.nanoTime() - startedNanos) / NANOS_A_MS;
         group = metrics.group("stream-thread-metrics", InstanceMetrics.THREAD_TAG, thread);
+        filling = metrics.group("stream-state-updater-metrics", InstanceMetrics.THREAD_TAG,
+                thread.replace("-StreamThread-", "-StateUpdater-"));
         pollMs = timed(metrics, "poll", "a poll", ageMs);
         commitMs = timed(metrics, "commit", "a commit", ageMs);
         punctuateMs = timed(metrics, "punctuate", "the punctuation of a task", ageMs);
@@ -49,6 +54,18 @@ public final class ThreadMeters implements AutoCloseable {
         group.meter(name, "How often there was " + what + ".", ms::count)
                 .average(name + "-ratio", "The part of its time spent on " + what + ".", ms::sum, ageMs);
         return ms;
+    }
+
+    /// Shows how many tasks read changelogs. Kafka Streams has a thread for that, by whose name dashboards go.
+    public void showFilling(LongSupplier restoring, LongSupplier standby, BooleanSupplier isPaused) {
+        filling.gauge("active-restoring-tasks", "Tasks that wait for their stores to be filled.",
+                        () -> isPaused.getAsBoolean() ? 0 : restoring.getAsLong())
+                .gauge("standby-updating-tasks", "Tasks on standby that follow their changelogs.",
+                        () -> isPaused.getAsBoolean() ? 0 : standby.getAsLong())
+                .gauge("active-paused-tasks", "Tasks whose stores are not filled further until resume().",
+                        () -> isPaused.getAsBoolean() ? restoring.getAsLong() : 0)
+                .gauge("standby-paused-tasks", "Tasks on standby that wait for resume().",
+                        () -> isPaused.getAsBoolean() ? standby.getAsLong() : 0);
     }
 
     public void polled(int records, long nanos) {
@@ -86,5 +103,6 @@ public final class ThreadMeters implements AutoCloseable {
     @Override
     public void close() {
         group.remove();
+        filling.remove();
     }
 }

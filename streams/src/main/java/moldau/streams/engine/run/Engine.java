@@ -484,7 +484,7 @@ public final class Engine {
     }
 
     public <T> T store(StoreQueryParameters<T> asked) {
-        return queries().store(asked);
+        return queries().store(asked, lifecycle.state() == State.RUNNING);
     }
 
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {

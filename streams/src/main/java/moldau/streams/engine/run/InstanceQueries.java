@@ -83,7 +83,10 @@ final class InstanceQueries {
     }
 
     /// A view of a store's partitions that are here.
-    <T> T store(StoreQueryParameters<T> asked) {
+    ///
+    /// @param isSettled whether the instance runs. Else a store that cannot be read yet is refused at once, for
+    ///     programs wait for it by asking again; in a settled one that would be in vain, and reads say what is wrong
+    <T> T store(StoreQueryParameters<T> asked, boolean isSettled) {
         mustBeKnown(asked.storeName());
         // Looked up with each call, as tasks come and go.
         T view = asked.queryableStoreType().create(new StateStoreProvider() {
@@ -92,7 +95,7 @@ final class InstanceQueries {
                 return find(asked, name, type);
             }
         }, asked.storeName());
-        find(asked, asked.storeName(), asked.queryableStoreType());
+        if (!isSettled) find(asked, asked.storeName(), asked.queryableStoreType());
         return view;
     }
 

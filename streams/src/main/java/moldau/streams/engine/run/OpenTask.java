@@ -16,6 +16,10 @@ record OpenTask(TaskId id, HeldTask.Stage stage, TaskMetadata progress, Map<Stri
         return stage == HeldTask.Stage.RUNNING;
     }
 
+    boolean isRestoring() {
+        return stage == HeldTask.Stage.RESTORING;
+    }
+
     boolean isStandby() {
         return stage == HeldTask.Stage.STANDBY;
     }

@@ -1,7 +1,9 @@
 package moldau.streams.engine.run;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.Event;
@@ -20,6 +22,8 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.clients.ProducerRecords;
 import moldau.streams.engine.clients.TaskProducer;
+import moldau.streams.engine.task.FailureSite;
+import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.engine.task.TaskOutput;
 import moldau.streams.errors.ProductionExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler.Response;
@@ -43,7 +47,10 @@ final class RecordSender implements AutoCloseable {
     private final boolean isTransactional;
     /// Whether something was sent since [#sendNow]. Of the thread alone.
     private boolean isHolding;
-    private KafkaException failure;
+    private volatile KafkaException failure;
+    /// The first record of the open transaction that a handler has let go; null if there is none.
+    private volatile Gap gap;
+    private final List<TaskId> dropped = new ArrayList<>();
     /// What is given up is refused, too; that is no news.
     private boolean isGivingUp;
     private final Set<TaskId> corrupted = new HashSet<>();
@@ -63,9 +70,18 @@ final class RecordSender implements AutoCloseable {
             @Override
             public void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
                     Headers headers) {
+                sendResult(topic, partition, key, value, timestampMs, headers, null, null);
+            }
+
+            @Override
+            public void sendResult(String topic, int partition, byte[] key, byte[] value, long timestampMs,
+                    Headers headers, String sink, RecordOrigin origin) {
+                // This transaction will be aborted, and the handler need not hear of all that would have been in it.
+                if (isTransactional && failure != null) return;
                 Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
-                producer.send(event, new Errand(RecordSender.this, task, event, changelogs.contains(topic)));
+                producer.send(event,
+                        new Errand(RecordSender.this, task, event, changelogs.contains(topic), sink, origin, gap));
             }
 
             @Override
@@ -81,7 +97,11 @@ final class RecordSender implements AutoCloseable {
     }
 
     /// What is remembered of a record until it is written.
-    private record Errand(RecordSender sender, TaskId task, Event event, boolean wantsOffset) implements Receipt {
+    ///
+    /// @param sink null, as is the origin, if it is not a result
+    /// @param gapBefore what the transaction lacked when the record was sent; mostly null
+    private record Errand(RecordSender sender, TaskId task, Event event, boolean wantsOffset, String sink,
+            RecordOrigin origin, Gap gapBefore) implements Receipt {
         @Override
         public void written(TopicPartition partition, long offset, long timestampMs) {
             if (wantsOffset) sender.note(partition, offset);
@@ -89,7 +109,18 @@ final class RecordSender implements AutoCloseable {
 
         @Override
         public void refused(RuntimeException why) {
-            sender.failed(task, event, why);
+            sender.failed(this, why);
+        }
+    }
+
+    /// A record that a transaction lacks. A producer commits no such transaction, unless it is one of the program's
+    /// own that has held the record back. To do the work again would lead to the same record, so the thread ends.
+    private record Gap(TaskId task, String topic, KafkaException why) {
+        StreamsException failure() {
+            return new StreamsException("Task " + task + " could not write to topic " + topic + ": "
+                    + why.getMessage() + ". The handler says to go on, but under exactly-once a transaction with a"
+                    + " refused record cannot be committed. Remove the cause, or filter such records out before"
+                    + " the sink.", why, task);
         }
     }
 
@@ -104,51 +135,81 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    private synchronized void fail(TaskId task, String topic, KafkaException why) {
-        if (failure != null || isGivingUp) return;
-        failure = new StreamsException(
-                "Task " + task + " could not write to topic " + topic + ": " + why.getMessage(), why, task);
+    private void fail(TaskId task, String topic, KafkaException why) {
+        fail(new StreamsException(
+                "Task " + task + " could not write to topic " + topic + ": " + why.getMessage(), why, task));
+    }
+
+    private synchronized void fail(KafkaException why) {
+        if (failure == null && !isGivingUp) failure = why;
     }
 
     private synchronized void note(TopicPartition partition, long offset) {
         lastOffsets.merge(partition, offset, Math::max);
     }
 
-    /// On the producer's loop.
-    private void failed(TaskId task, Event event, RuntimeException thrown) {
-        KafkaException why = Translation.of(thrown);
-        synchronized (this) {
-            if (isGivingUp || isTransactional && failure != null) return;
-            if (Refusals.isMigration(why)) {
-                failure = new TaskMigratedException("Another instance has taken over the transactions of"
-                        + " this thread: " + why.getMessage(), why);
-                return;
-            }
-        }
-        Response response;
-        try {
-            response = handler.handleError(new SendContext(task), ProducerRecords.of(event), why);
-        } catch (Throwable broken) {
-            LOG.error("The production exception handler failed itself", broken);
-            response = null;
-        }
+    /// On the producer's loop, or on the thread if the record was refused at once.
+    private void failed(Errand errand, RuntimeException thrown) {
+        KafkaException why = Refusals.forHandler(thrown);
+        if (!isForHandler(errand, why)) return;
+        TaskId task = errand.task();
+        String topic = errand.event().topic();
+        Response response = ask(errand, why);
+        Result result = response == null ? Result.FAIL : response.result();
         if (response != null) {
             for (ProducerRecord<byte[], byte[]> letter : response.deadLetterQueueRecords()) {
                 producer.send(ProducerRecords.event(letter), new DeadLetter(this, task, letter.topic()));
             }
         }
-        if (response != null && response.result() == Result.RESUME) {
-            LOG.warn("Task {} lost a record for topic {}, as the handler allows: {}",
-                    task, event.topic(), why.getMessage());
-            return;
-        }
         synchronized (this) {
-            if (response != null && response.result() == Result.RETRY && why instanceof RetriableException) {
+            if (isGivingUp) return;
+            if (result == Result.RESUME) {
+                LOG.warn("Task {} lost a record for topic {}, as the handler allows: {}", task, topic,
+                        why.getMessage());
+                dropped.add(task);
+                if (isTransactional && gap == null) gap = new Gap(task, topic, why);
+            } else if (result == Result.RETRY && why instanceof RetriableException) {
                 corrupted.add(task);
             } else {
-                fail(task, event.topic(), why);
+                fail(task, topic, why);
             }
         }
+    }
+
+    /// Deals with the refusals in which the program has no say.
+    private synchronized boolean isForHandler(Errand errand, KafkaException why) {
+        if (isGivingUp) return false;
+        if (Refusals.isMigration(why)) {
+            fail(new TaskMigratedException("Another instance has taken over the transactions of this thread: "
+                    + why.getMessage(), why));
+        } else if (errand.gapBefore() != null && Refusals.haveOneCause(why, errand.gapBefore().why())) {
+            fail(errand.gapBefore().failure());
+        } else if (Refusals.isHopeless(why)) {
+            fail(errand.task(), errand.event().topic(), why);
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    /// @return null if the handler has no answer
+    private Response ask(Errand errand, KafkaException why) {
+        RecordOrigin origin = errand.origin() != null ? errand.origin() : RecordOrigin.at(-1);
+        try {
+            return handler.handleError(new FailureSite(origin, errand.sink(), errand.task(), null),
+                    ProducerRecords.of(errand.event()), why);
+        } catch (Throwable broken) {
+            LOG.error("The production exception handler failed itself", broken);
+            return null;
+        }
+    }
+
+    /// The task of each record that a handler has let go since the last call.
+    synchronized List<TaskId> takeDropped() {
+        if (dropped.isEmpty()) return List.of();
+        List<TaskId> tasks = List.copyOf(dropped);
+        dropped.clear();
+        return tasks;
     }
 
     /// Whether records may wait for others to go with them.
@@ -180,7 +241,13 @@ final class RecordSender implements AutoCloseable {
     ///
     /// It throws if the group or the coordinator of transactions has gone on without this thread.
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
-        producer.commit(offsets, group);
+        try {
+            producer.commit(offsets, group);
+        } catch (RuntimeException refused) {
+            Gap known = gap;
+            throw known != null && Refusals.haveOneCause(refused, known.why()) ? known.failure() : refused;
+        }
+        gap = null;
     }
 
     /// Has nobody ever read what was sent since the last commit.
@@ -193,16 +260,18 @@ final class RecordSender implements AutoCloseable {
         synchronized (this) {
             isGivingUp = false;
             failure = null;
+            gap = null;
             corrupted.clear();
             lastOffsets.clear();
         }
     }
 
-    /// Throws what went wrong since the last call.
+    /// Throws what went wrong. What ends the thread or spoils the transaction is thrown each time, so that no later
+    /// commit passes over it.
     synchronized void check() {
         if (failure != null) {
             KafkaException thrown = failure;
-            failure = null;
+            if (!isTransactional && thrown instanceof TaskMigratedException) failure = null;
             throw thrown;
         }
         if (!corrupted.isEmpty()) {

@@ -17,6 +17,7 @@ import moldau.client.common.errors.UnknownTopicIdException;
 import moldau.client.common.errors.UnknownTopicOrPartitionException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskMigratedException;
 
 /// Makes the work of a thread's tasks permanent. Nothing else does, so that results, stores and
@@ -95,6 +96,8 @@ final class TaskCommitter {
             if (exactlyOnce) sender.commit(offsets, consumer.membership());
             else if (!offsets.isEmpty()) consumer.commit(offsets);
             return true;
+        } catch (StreamsException judged) {
+            throw judged;
         } catch (Refused | Unreachable | KafkaException failure) {
             if (Refusals.isMigration(failure)) {
                 throw new TaskMigratedException("The group has given the tasks of this thread to others: "

@@ -98,6 +98,8 @@ final class TaskLoop implements Runnable {
         this.programClock = application.hooks().wallMs();
         this.commitMs = Math.min(application.config().commitIntervalMs(), NEVER_MS);
         this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
+        meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
+                () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
         this.member = new StreamsMember(application, () -> tasks.offsetSums());
     }
@@ -264,6 +266,7 @@ final class TaskLoop implements Runnable {
         commitInTime();
         purger.purge();
         if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
+        sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
     }
 

@@ -282,6 +282,11 @@ final class Tasks {
         }
     }
 
+    /// Counts a record that a task has lost on its way out, if the task is still here.
+    void countDropped(TaskId id) {
+        if (held.containsKey(id)) held.get(id).task.meters().dropped();
+    }
+
     /// Shows other threads what is here now, and what is about to be.
     private void show() {
         List<OpenTask> all = new ArrayList<>();

@@ -48,6 +48,11 @@ final class CurrentRecord {
         origin = other;
     }
 
+    /// Without the input's bytes, which would stay in memory for as long as a result waits to be written.
+    RecordOrigin bareOrigin() {
+        return new RecordOrigin(topic, partition, offset, timestamp, headers, null, null);
+    }
+
     /// A value to keep. Made when first asked for.
     RecordOrigin origin() {
         if (origin == null) {

@@ -13,6 +13,14 @@ public interface TaskOutput {
     void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
             Headers headers);
 
+    /// The same for the result of a sink, of which a handler is told more if it cannot be written.
+    ///
+    /// @param origin the input record that it was made of
+    default void sendResult(String topic, int partition, byte[] key, byte[] value, long timestampMs,
+            Headers headers, String sink, RecordOrigin origin) {
+        send(topic, partition, key, value, timestampMs, headers);
+    }
+
     /// How many partitions a topic has.
     ///
     /// @throws moldau.streams.errors.StreamsException if there is no such topic
