@@ -31,9 +31,7 @@ class OfferedMembersTest {
 
     @Test
     void whatIsMissingIsListedWithItsReason() throws Exception {
-        TreeSet<String> unexplained = missing();
-        unexplained.removeAll(listed());
-        assertEquals("", String.join("\n", unexplained));
+        assertEquals(String.join("\n", listed()), String.join("\n", missing()));
     }
 
     private static TreeSet<String> missing()
