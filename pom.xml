@@ -73,6 +73,8 @@
 
     <!-- Tests with JUnit's tag `long` are left to -Plong, and to whoever names them by -Dtest. -->
     <excludedGroups>long</excludedGroups>
+    <!-- A test that hangs fails, and the build goes on. -->
+    <test.minutes>8</test.minutes>
     <surefire.args>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.args>
   </properties>
 
@@ -185,6 +187,9 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${surefire.args}</argLine>
+            <properties>
+              <configurationParameters>junit.jupiter.execution.timeout.default=${test.minutes}m</configurationParameters>
+            </properties>
             <trimStackTrace>false</trimStackTrace>
             <!-- Nodes say much: it stands in target/surefire-reports/<class>-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -214,6 +219,7 @@
       <properties>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
       </properties>
     </profile>
     <profile>
@@ -222,6 +228,7 @@
       <properties>
         <test>ApacheSuiteTest</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
       </properties>
       <build><defaultGoal>verify</defaultGoal></build>
     </profile>
@@ -232,6 +239,7 @@
         <test>TortureTest,ReplacementTest,MixedQuorumTest</test>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
         <torture.rounds>100</torture.rounds>
       </properties>
     </profile>
@@ -242,6 +250,7 @@
         <test>BankTest</test>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
         <bank.kills>20</bank.kills>
       </properties>
     </profile>
@@ -252,6 +261,7 @@
         <test>FailoverTimes</test>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
         <failover.rounds>10</failover.rounds>
       </properties>
     </profile>
@@ -262,6 +272,7 @@
         <test>SwarmTest,MutantsTest,SimulationTest,Mixed*Test,ReplacementTest,TortureTest</test>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.minutes>600</test.minutes>
         <torture.rounds>100</torture.rounds>
         <simulation.seeds>20000</simulation.seeds>
         <simulation.from>1000000</simulation.from>

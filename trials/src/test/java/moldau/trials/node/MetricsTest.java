@@ -206,19 +206,27 @@ class MetricsTest {
                     new AlterConfigOp(new ConfigEntry("metrics", "*"), AlterConfigOp.OpType.SET),
                     new AlterConfigOp(new ConfigEntry("interval.ms", "200"), AlterConfigOp.OpType.SET)))).all().get();
         }
-        try (var producer = new KafkaProducer<>(properties(Map.of("client.id", "teller", "acks", "1")),
+        // Apache's client asks once what is wanted, and after an answer that came too soon or too late not for minutes.
+        double told = 0;
+        for (int attempt = 0; attempt < 5 && told < READ; attempt++) told = toldBy("teller-" + attempt);
+        assertEquals(READ, told);
+    }
+
+    /// The records that a new producer has told of within 15 seconds.
+    private static double toldBy(String client) throws Exception {
+        try (var producer = new KafkaProducer<>(properties(Map.of("client.id", client, "acks", "1")),
                 new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < READ; i++) producer.send(new ProducerRecord<>("told", new byte[1])).get();
             double told = 0;
-            while (told < READ) {
+            for (long deadline = System.nanoTime() + 15_000_000_000L; told < READ && System.nanoTime() < deadline;) {
                 NodeProcess.pause();
                 for (var each : Scrape.of(pages).values().entrySet()) {
                     boolean isIt = each.getKey().startsWith("kafka_client_producer_record_send_total{")
-                            && each.getKey().contains("client_id=\"teller\"");
+                            && each.getKey().contains("client_id=\"" + client + "\"");
                     if (isIt) told = each.getValue();
                 }
             }
-            assertEquals(READ, told);
+            return told;
         }
     }
 
