@@ -26,6 +26,7 @@ public final class SwapNames {
             Map.entry("moldau.client.producer.", "org.apache.kafka.clients.producer."),
             Map.entry("moldau.client.consumer.", "org.apache.kafka.clients.consumer."),
             Map.entry("moldau.client.admin.", "org.apache.kafka.clients.admin."),
+            Map.entry("moldau.client.parallel.", "org.apache.kafka.clients.parallel."),
             Map.entry("moldau.streams.engine.", "moldau.swap.streams.engine."),
             Map.entry("moldau.streams.topology.", "moldau.swap.streams.topology."),
             Map.entry("moldau.streams.", "org.apache.kafka.streams."),
