@@ -91,6 +91,7 @@ final class DiskBase {
         this.options = new DiskOptions(store, configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
         String wanted = family(layout);
+        RocksDB opened = null;
         try {
             Files.createDirectories(directory.toPath());
             List<String> names = new ArrayList<>(List.of("default"));
@@ -100,15 +101,30 @@ final class DiskBase {
             for (String needed : List.of(wanted, "offsets")) {
                 if (!names.contains(needed)) names.add(needed);
             }
-            db = open(names);
+            opened = open(names);
+            db = opened;
             data = families.get(wanted);
             offsets = families.get("offsets");
             isOfFirstRelease = asked.areChanged() && DiskPosition.endsAtOnce(db.get(offsets, POSITION));
             values = isOfFirstRelease ? DiskValues.unchanged(layout) : asked;
             convert(layout);
         } catch (IOException | RocksDBException failed) {
+            release(opened);
             throw error("open", failed);
+        } catch (RuntimeException refused) {
+            release(opened);
+            throw refused;
         }
+    }
+
+    /// Else the directory would stay locked for as long as the process lives.
+    ///
+    /// @param opened null if it has not come to that
+    private void release(RocksDB opened) {
+        for (ColumnFamilyHandle family : families.values()) family.close();
+        if (opened != null) opened.close();
+        writing.close();
+        options.close();
     }
 
     /// All families must be opened, also those of other formats.
@@ -445,10 +461,7 @@ final class DiskBase {
             closed = true;
             for (DiskEntries each : List.copyOf(iterators)) each.close();
             finish(end);
-            for (ColumnFamilyHandle family : families.values()) family.close();
-            db.close();
-            writing.close();
-            options.close();
+            release(db);
         } finally {
             open.unlockWrite(stamp);
         }

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.query.Position;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -46,6 +48,20 @@ class DiskValuesTest {
         assertArrayEquals(ValueLayout.TIMESTAMPED.stored(VALUE, -1, null), use(WITH_TIMES, null));
         use(WITH_TIMES, TIMED);
         assertArrayEquals(VALUE, use(PLAIN, null));
+    }
+
+    @Test
+    void aDatabaseThatKeepsMoreIsRefusedAndLeftAsItIs() {
+        DiskValues timed = DiskValues.unchanged(ValueLayout.TIMESTAMPED);
+        DiskValues headed = DiskValues.unchanged(ValueLayout.HEADERS);
+        use(timed, TIMED);
+        assertThrows(ProcessorStateException.class, () -> use(PLAIN, null));
+
+        byte[] withHeaders = ValueLayout.HEADERS.stored(VALUE, 7, null);
+        assertArrayEquals(withHeaders, use(headed, null));
+        assertThrows(ProcessorStateException.class, () -> use(timed, null));
+        assertThrows(ProcessorStateException.class, () -> use(PLAIN, null));
+        assertArrayEquals(withHeaders, use(headed, null));
     }
 
     @Test
