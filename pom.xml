@@ -34,7 +34,7 @@
     <module>cli</module>
     <module>trials</module>
     <module>kafka-tests</module>
-    <module><!-- Made of the classes of the others. -->swap</module>
+    <module>swap</module>
   </modules>
 
   <properties>
