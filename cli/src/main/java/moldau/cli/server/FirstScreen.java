@@ -14,8 +14,7 @@ final class FirstScreen {
     private FirstScreen() {}
 
     /// @param securing null for a node that everybody may come in to
-    static void print(Terminal terminal, Server server, Securing securing, boolean isDevelopment) {
-        long tookMs = tookMs();
+    static void print(Terminal terminal, Server server, Securing securing, boolean isDevelopment, long tookMs) {
         PrintStream out = terminal.out();
         Node node = server.node();
         String kafka = server.bootstrapServers();
@@ -74,7 +73,7 @@ final class FirstScreen {
 
     /// From the moment the command was typed, if the launcher told it (`moldau.began`, seconds), else
     /// from the start of the process.
-    private static long tookMs() {
+    static long tookMs() {
         String began = System.getProperty("moldau.began", "").replace(',', '.');
         long beganMs = began.isEmpty()
                 ? ProcessHandle.current().info().startInstant().map(at -> at.toEpochMilli()).orElse(0L)

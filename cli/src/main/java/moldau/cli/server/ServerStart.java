@@ -3,6 +3,7 @@ package moldau.cli.server;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
@@ -63,9 +64,10 @@ public final class ServerStart {
         }
         if (isMade) warnOfOtherAddress(terminal, given, settings, file);
         log(environment, !isTold, settings);
-        Server server = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""));
+        Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""));
+        Server server = started.server();
         QuorumEntry.ifWished(server, file);
-        if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment);
+        if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
         RuntimeException why = server.node().broken().join();
         throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node cannot go on: " + why.getMessage());
     }
@@ -100,14 +102,21 @@ public final class ServerStart {
         for (String each : settings.warnings()) log.warn(each);
     }
 
-    private static Server start(NodeSettings settings, String file, String clusterId) {
+    /// @param tookMs until clients could use it
+    private record Started(Server server, long tookMs) {}
+
+    private static Started start(NodeSettings settings, String file, String clusterId) {
         Ending ending = null;
         try {
             Server server = Server.launch(settings, clusterId);
             ending = new Ending(server);
             ending.onSignal();
-            remember(server.awaitReady().node());
-            return server;
+            // Commands look for the node's file as soon as its port answers, which is before the console is there.
+            CompletableFuture<Long> tookMs = server.node().ready().thenApplyAsync(_ -> {
+                remember(server.node());
+                return FirstScreen.tookMs();
+            }, Thread::startVirtualThread);
+            return new Started(server.awaitReady(), tookMs.join());
         } catch (RuntimeException e) {
             if (ending != null) ending.run();
             throw explained(e instanceof CompletionException && e.getCause() instanceof RuntimeException it
