@@ -10,7 +10,8 @@ import java.util.List;
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
 public final class Asked {
     // What is asked.
-    final String topic;
+    /// Null as long as its id is one that we do not know.
+    String topic;
     final Uuid topicId;
     final int partition;
     long fetchOffset;

@@ -30,11 +30,13 @@ final class Lookup {
     /// @param bytesLeft of the whole answer
     /// @param first nothing was found for it yet, so one batch may exceed all limits (KIP-74)
     static void read(Shard shard, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
+        Partition partition = partition(shard, asked);
+        // The topic may have come since it was asked for. Rights and counters go by its name.
+        if (asked.topic == null && partition != null) asked.topic = partition.name().topic();
         if (!mayRead(shard, asked, terms.reader())) {
             asked.error = Errors.TOPIC_AUTHORIZATION_FAILED;
             return;
         }
-        Partition partition = partition(shard, asked);
         if (partition == null) {
             missing(shard, asked);
             return;

@@ -71,6 +71,21 @@ class ReadingTest {
     }
 
     @Test
+    void aTopicThatCameAfterItsIdWasAskedForIsReadUnderItsName() {
+        var broker = new Broker(1, Weather.CALM);
+        broker.append(0);
+        var nameless = new Asked(null, broker.asked.getFirst().topicId, 0);
+        nameless.bytesMax = 1 << 20;
+        broker.asked.set(0, nameless);
+
+        broker.read();
+
+        assertTrue(broker.universe.runUntil(() -> broker.done == 1, SECOND));
+        assertTrue(nameless.recordBytes() > 0);
+        assertEquals("orders", nameless.topic);
+    }
+
+    @Test
     void aDiskThatCannotBeReadTakesItsDirectoryOffline() {
         var broker = new Broker(1, Weather.CALM);
         for (int i = 0; i < 3; i++) broker.append(0);
