@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import moldau.client.Admin;
+import moldau.client.Groups;
 import moldau.client.common.errors.InvalidTopicException;
 import moldau.client.common.errors.RecordTooLargeException;
 import moldau.client.common.errors.TimeoutException;
@@ -105,16 +106,23 @@ class RefusedResultsTest {
         return assertInstanceOf(StreamsException.class, thrown);
     }
 
-    private void endsWithNothingCommitted(String name, Class<? extends Exception> cause) throws Exception {
+    private void endsBeforeRefusedRecord(String name, Class<? extends Exception> cause) throws Exception {
         Throwable thrown = end();
 
         assertInstanceOf(cause, thrown.getCause());
         assertTrue(thrown.getMessage().contains("under exactly-once"), thrown.getMessage());
         assertEquals(1, told.stream().filter(each -> each.key().equals("b")).count());
-        assertEquals(Map.of(), lab.admin().groups().committed(name));
         // An open transaction would hold this record back, and a committed one would come before it.
         lab.write(name + "-out", "after=0");
-        assertEquals(List.of("after=0"), lab.read(name + "-out", 1));
+        List<String> whole = committedBeforeRefused(name) == 0 ? List.of("after=0") : List.of("a=1", "after=0");
+        assertEquals(whole, lab.read(name + "-out", whole.size()));
+    }
+
+    /// A commit may fall due between the first record and the refused one; none may pass that.
+    private static long committedBeforeRefused(String name) {
+        long offset = lab.admin().groups().committed(name).values().stream().mapToLong(Groups.Committed::offset).sum();
+        assertTrue(offset <= 1, "committed up to " + offset);
+        return offset;
     }
 
     @Test
@@ -135,21 +143,21 @@ class RefusedResultsTest {
 
         assertInstanceOf(InvalidTopicException.class, end().getCause());
         assertEquals(List.of(), told);
-        assertEquals(Map.of(), lab.admin().groups().committed("invalid"));
+        committedBeforeRefused("invalid");
     }
 
     @Test
     void exactlyOnceEndsAtARecordThatTheProducerFindsTooLarge() throws Exception {
         start("large", "large-out", false, EXACTLY_ONCE);
 
-        endsWithNothingCommitted("large", RecordTooLargeException.class);
+        endsBeforeRefusedRecord("large", RecordTooLargeException.class);
     }
 
     @Test
     void exactlyOnceEndsWithASuppliedProducerToo() throws Exception {
         start("supplied", "supplied-out", true, EXACTLY_ONCE);
 
-        endsWithNothingCommitted("supplied", RecordTooLargeException.class);
+        endsBeforeRefusedRecord("supplied", RecordTooLargeException.class);
     }
 
     @Test
@@ -157,14 +165,14 @@ class RefusedResultsTest {
         lab.admin().createTopic(new Admin.NewTopic("narrow", 1, (short) 1, Map.of("max.message.bytes", "2000")), false);
         start("broker", "narrow", false, EXACTLY_ONCE);
 
-        endsWithNothingCommitted("broker", RecordTooLargeException.class);
+        endsBeforeRefusedRecord("broker", RecordTooLargeException.class);
     }
 
     @Test
     void exactlyOnceEndsAtAMissingTopicRatherThanBeginningAgain() throws Exception {
         start("astray", "missing", false, EXACTLY_ONCE);
 
-        endsWithNothingCommitted("astray", TimeoutException.class);
+        endsBeforeRefusedRecord("astray", TimeoutException.class);
         assertInstanceOf(UnknownTopicOrPartitionException.class, told.getFirst().why().getCause());
     }
 }
