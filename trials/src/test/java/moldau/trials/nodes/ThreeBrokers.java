@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -85,6 +87,10 @@ final class ThreeBrokers implements AutoCloseable {
         try (Admin admin = admin()) {
             admin.createTopics(List.of(new NewTopic(topic, assignment)
                     .configs(Map.of("min.insync.replicas", "2")))).all().get();
+            // A leader that gets ready between two batches takes the second, and the first is out of order.
+            var ends = new HashMap<TopicPartition, OffsetSpec>();
+            for (int at = 0; at < partitions; at++) ends.put(new TopicPartition(topic, at), OffsetSpec.latest());
+            awaitAnswer(admin, ends);
         }
     }
 
@@ -154,6 +160,18 @@ final class ThreeBrokers implements AutoCloseable {
             consumer.commitSync();
         }
         return missing;
+    }
+
+    private static void awaitAnswer(Admin admin, Map<TopicPartition, OffsetSpec> ends) throws Exception {
+        for (int tries = 1; ; tries++) {
+            try {
+                admin.listOffsets(ends).all().get();
+                return;
+            } catch (ExecutionException unknownYet) {
+                if (tries == 1_000) throw unknownYet;
+                Member.pause();
+            }
+        }
     }
 
     /// Reads partition 0 from where it starts, from the replica in a rack alone.
