@@ -15,6 +15,7 @@ import moldau.client.engine.producer.FutureReceipt;
 import moldau.client.engine.producer.ProducerEngine;
 import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.engine.producer.SendObserver;
+import moldau.client.engine.producer.SharedReceipt;
 import moldau.client.engine.producer.TransactionFailure;
 
 /// Sends records. Callable from any thread; one for the whole process is best, so that records
@@ -70,7 +71,7 @@ public final class Producer implements AutoCloseable {
         try {
             turn = engine.admit();
         } catch (TransactionFailure failed) {
-            receipt.refused(failed.why());
+            SharedReceipt.single(receipt, event).refused(failed.why());
             return;
         }
         RuntimeException why;
@@ -86,7 +87,7 @@ public final class Producer implements AutoCloseable {
             throw thrown;
         }
         engine.failed(turn, why);
-        receipt.refused(why);
+        SharedReceipt.single(receipt, event).refused(why);
     }
 
     /// Takes over from all producers that had the same `transactional.id`: what they left open is

@@ -1,5 +1,6 @@
 package moldau.client;
 
+import moldau.client.engine.producer.SharedReceipt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -76,6 +77,71 @@ class ProducerTest {
 
         assertEquals(List.of(false, true, false),
                 answers.stream().map(CompletableFuture::isCompletedExceptionally).toList());
+    }
+
+    /// Notes what it hears; the tag of a record is its number.
+    private static final class Shared implements SharedReceipt {
+        final List<String> refused = new ArrayList<>();
+        long sent;
+        int writtenCalls;
+
+        @Override
+        public long tag() {
+            return ++sent;
+        }
+
+        @Override
+        public void written(TopicPartition partition, long offset, long timestampMs) {
+            writtenCalls++;
+        }
+
+        @Override
+        public Receipt of(Event event, long tag) {
+            return new Receipt() {
+                @Override
+                public void written(TopicPartition partition, long offset, long timestampMs) {
+                    throw new AssertionError("Only a refused record has a receipt of its own");
+                }
+
+                @Override
+                public void refused(RuntimeException why) {
+                    refused.add(tag + ":" + event.value().length);
+                }
+            };
+        }
+    }
+
+    @Test
+    void aSharedReceiptIsGivenBackTheRecordsThatAreRefused() {
+        topic.batchBytesMax = 500;
+        Producer producer = open("batch.size", "100000", "max.request.size", "5000");
+        Shared receipt = new Shared();
+
+        world.loops().data(0).insist(() -> {
+            for (int size : new int[] {10, 1_000, 9_000, 20}) {
+                producer.send(Event.of("t", null, "x".repeat(size).getBytes(UTF_8)), receipt);
+            }
+        });
+        universe.run(20 * SECOND);
+
+        assertEquals(List.of("3:9000", "2:1000"), receipt.refused);
+        assertEquals(2, receipt.writtenCalls);
+    }
+
+    @Test
+    void aSharedReceiptIsGivenBackTheRecordsThatWereNeverSent() {
+        topic.refusal = Errors.KAFKA_STORAGE_ERROR;
+        Producer producer = open("delivery.timeout.ms", "3000", "request.timeout.ms", "1000", "batch.size", "200",
+                "max.in.flight.requests.per.connection", "1");
+        Shared receipt = new Shared();
+
+        world.loops().data(0).insist(() -> {
+            for (int size = 1; size <= 40; size++) producer.send(Event.of("t", null, new byte[size]), receipt);
+        });
+        universe.run(20 * SECOND);
+
+        assertEquals(IntStream.rangeClosed(1, 40).mapToObj(i -> i + ":" + i).sorted().toList(),
+                receipt.refused.stream().sorted().toList());
     }
 
     @Test

@@ -13,6 +13,7 @@ import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.Codec;
 import moldau.wire.batch.ControlType;
 import moldau.wire.batch.Records;
 import moldau.wire.message.FetchResponse.AbortedTxn;
@@ -23,6 +24,9 @@ import moldau.wire.message.FetchResponse.AbortedTxn;
 /// Under read_committed the broker sends what was aborted too, with a list of it: a producer's
 /// records are left out from the first offset listed until its abort marker (KIP-98).
 public final class FetchedBatches<R> {
+    /// Records that have their shape before they are asked for. More would outlive young collections.
+    private static final int OPENED_MAX = 256;
+
     private final TopicPartition partition;
     private final Batches batches;
     private final long startOffset;
@@ -35,6 +39,11 @@ public final class FetchedBatches<R> {
     private final ArrayList<R> opened = new ArrayList<>();
     private long[] offsets = new long[16];
     private int next;
+    /// Stands in the batch that is open, if that is read piece by piece and has more; else null.
+    private Records unfinished;
+    /// Of that batch: the least offset that the next record may have, and how many are to come.
+    private long least;
+    private int unread;
     /// Why the record after those has no shape; null if there is none such.
     private Throwable shapeless;
     private long shapelessOffset;
@@ -130,13 +139,17 @@ public final class FetchedBatches<R> {
                 read(batches.batch(), shapelessOffset, records);
                 continue;
             }
+            if (unfinished != null) {
+                readOn(batches.batch(), position, unfinished, true);
+                continue;
+            }
             position = positionAfterOpened;
             if (!nextBatch()) return null;
             open(batches.batch(), records);
         }
         R record = opened.get(next);
         assert offsets[next] >= position : "offset " + offsets[next] + " of " + partition + " would come twice";
-        boolean isLast = next == opened.size() - 1 && shapeless == null;
+        boolean isLast = next == opened.size() - 1 && shapeless == null && unfinished == null;
         position = isLast ? positionAfterOpened : offsets[next] + 1;
         next++;
         return record;
@@ -184,9 +197,20 @@ public final class FetchedBatches<R> {
     /// Gives the records of a batch their shape, from an offset on.
     private void read(Batch batch, long from, Records records) {
         assert opened.isEmpty() : "records of the batch before are left";
+        // The reader that all partitions share has the means to unpack, and cannot be kept waiting in a batch.
+        boolean isInPieces = batch.recordCount() > OPENED_MAX && batch.codec() == Codec.NONE;
+        least = batch.baseOffset();
+        unread = batch.recordCount();
         try {
-            records.over(batch);
-            long least = batch.baseOffset();
+            readOn(batch, from, (isInPieces ? new Records() : records).over(batch), isInPieces);
+        } catch (Malformed e) {
+            throw corrupt(batch, e.getMessage());
+        }
+    }
+
+    private void readOn(Batch batch, long from, Records records, boolean isInPieces) {
+        unfinished = null;
+        try {
             while (records.next()) {
                 long offset = records.offset();
                 if (offset < least || offset > batch.lastOffset()) {
@@ -194,6 +218,10 @@ public final class FetchedBatches<R> {
                 }
                 least = offset + 1;
                 if (offset >= from && !open(batch, offset, records)) return;
+                if (--unread > 0 && isInPieces && opened.size() == OPENED_MAX) {
+                    unfinished = records;
+                    return;
+                }
             }
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());

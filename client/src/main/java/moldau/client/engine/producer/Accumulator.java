@@ -194,7 +194,7 @@ final class Accumulator {
         assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
-        if (batch.tries == 0) keep(batch.takeBuilder());
+        if (batch.tries == 0) keep(batch.giveUp());
         finished.add(outcome);
         lastTold = batch.done;
         notifyAll();

@@ -28,6 +28,8 @@ final class ProducerBatch {
     private ByteBuffer built;
     private int builtPlainSize;
     private long[] timestamps = new long[16];
+    /// Of records that have a [SharedReceipt]; null if none has.
+    private long[] tags;
     /// Bytes it takes of `buffer.memory`.
     long bytesHeld;
     int recordBytesMax;
@@ -50,10 +52,19 @@ final class ProducerBatch {
     }
 
     void append(Event event, long timestampMs, Receipt receipt) {
+        append(event, timestampMs, receipt, receipt instanceof SharedReceipt shared ? shared.tag() : 0);
+    }
+
+    private void append(Event event, long timestampMs, Receipt receipt, long tag) {
         assert built == null : "filled after it was built";
         int index = records.size();
         if (index == timestamps.length) timestamps = Arrays.copyOf(timestamps, index * 2);
         timestamps[index] = timestampMs;
+        if (receipt instanceof SharedReceipt) {
+            if (tags == null) tags = new long[timestamps.length];
+            if (index >= tags.length) tags = Arrays.copyOf(tags, timestamps.length);
+            tags[index] = tag;
+        }
         builder.append(timestampMs, event.key(), event.value(), event.headers());
         records.add(receipt);
     }
@@ -66,7 +77,7 @@ final class ProducerBatch {
             read.over(new Batch().wrap(built));
             for (int i = 0; read.next(); i++) {
                 boolean goesFirst = i == 0 || i < count() - 1 && first.plainSize() < builtPlainSize / 2;
-                (goesFirst ? first : second).append(event(read), read.timestamp(), records.get(i));
+                (goesFirst ? first : second).append(event(read), read.timestamp(), records.get(i), tag(i));
             }
         }
         first.bytesHeld = bytesHeld * first.count() / count();
@@ -82,6 +93,10 @@ final class ProducerBatch {
             second.sequence = Sequence.plus(sequence, first.count());
         }
         CompletableFuture.allOf(first.done, second.done).thenRun(() -> done.complete(null));
+    }
+
+    private long tag(int index) {
+        return records.get(index) instanceof SharedReceipt ? tags[index] : 0;
     }
 
     private Event event(Records read) {
@@ -115,8 +130,14 @@ final class ProducerBatch {
         return takeBuilder();
     }
 
-    /// For a batch that is built, or never will be.
-    BatchBuilder takeBuilder() {
+    /// For a batch that will never be sent. Shared receipts are told of its records, so it keeps their bytes.
+    ///
+    /// @return the builder, for another batch
+    BatchBuilder giveUp() {
+        return tags == null ? takeBuilder() : build(Head.DEFAULT);
+    }
+
+    private BatchBuilder takeBuilder() {
         BatchBuilder free = builder;
         builder = null;
         return free;
@@ -139,6 +160,7 @@ final class ProducerBatch {
     void succeed(long baseOffset, long appendTimeMs) {
         assert !done.isDone() : "a batch of " + lane + " is told of twice";
         for (int i = 0; i < records.size(); i++) {
+            if (tags != null && isSharedWithNext(i)) continue;
             try {
                 records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
                         appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
@@ -149,8 +171,14 @@ final class ProducerBatch {
         done.complete(null);
     }
 
+    private boolean isSharedWithNext(int index) {
+        Receipt its = records.get(index);
+        return index + 1 < records.size() && records.get(index + 1) == its && its instanceof SharedReceipt;
+    }
+
     void fail(RuntimeException why) {
         assert !done.isDone() : "a batch of " + lane + " is told of twice";
+        if (tags != null) unshare();
         for (Receipt each : records) {
             try {
                 each.refused(why);
@@ -159,6 +187,17 @@ final class ProducerBatch {
             }
         }
         done.complete(null);
+    }
+
+    /// Gives each record a receipt of its own.
+    private void unshare() {
+        if (built == null) giveUp().close();
+        try (var read = new Records()) {
+            read.over(new Batch().wrap(built));
+            for (int i = 0; read.next(); i++) {
+                if (records.get(i) instanceof SharedReceipt shared) records.set(i, shared.of(event(read), tags[i]));
+            }
+        }
     }
 
     /// What a callback throws, an `Error` too, is the program's business: the records behind it have callbacks as

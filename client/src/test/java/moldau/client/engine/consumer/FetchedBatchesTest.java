@@ -1,5 +1,6 @@
 package moldau.client.engine.consumer;
 
+import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -35,6 +36,26 @@ final class FetchedBatchesTest {
         assertEquals(List.of("b", "c"), values(chunk));
         assertEquals(3, chunk.position());
         assertEquals(3, chunk.endOffset());
+    }
+
+    @Test
+    void largeBatchesOfTwoPartitionsAreReadSideBySide() {
+        for (int count : new int[] {256, 257, 512, 700}) {
+            String[] values = IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new);
+            nextOffset = 0;
+            ByteBuffer bytes = joined(plain(values), plain(values));
+            FetchedBatches<Received> one = chunk(0, null, bytes.duplicate());
+            FetchedBatches<Received> other = chunk(3, null, bytes.duplicate());
+
+            for (int i = 0; i < 2 * count - 3; i++) {
+                assertEquals(values[i % count], new String(one.next(records).value(), UTF_8));
+                assertEquals(i + 1, one.position());
+                assertEquals(i + 3, other.next(records).offset());
+            }
+
+            assertEquals(List.of(), values(other));
+            assertEquals(2 * count, other.position());
+        }
     }
 
     @Test
