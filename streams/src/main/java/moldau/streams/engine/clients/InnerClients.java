@@ -15,7 +15,6 @@ import moldau.client.Admin;
 import moldau.client.Assignor;
 import moldau.client.Consumer;
 import moldau.client.Producer;
-import moldau.client.Shape;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.consumer.ConsumerMetrics;
@@ -152,8 +151,8 @@ public final class InnerClients {
         String group = its.texts().get("group.id");
         return counted("kafka.consumer", its, registry -> {
             ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
-            return new PlainTaskConsumer(
-                    Consumer.open(world, its.texts(), Shape.RECEIVED, List.of(), counters), group, registry, counters);
+            Consumer consumer = Consumer.open(world, its.texts(), new PolledRecords.Shaping(), List.of(), counters);
+            return new PlainTaskConsumer(consumer, group, registry, counters);
         });
     }
 

@@ -54,7 +54,7 @@ record PlainTaskConsumer(Consumer consumer, String group, ClientRegistry registr
     @Override
     public List<PolledRecords> poll(Duration timeout) {
         counters.polls(System.nanoTime());
-        return PolledRecords.of(consumer.poll(timeout));
+        return PolledRecords.poll(consumer, timeout);
     }
 
     @Override

@@ -1,50 +1,58 @@
 package moldau.streams.engine.clients;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import moldau.client.Received;
+import moldau.client.Consumer;
+import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.record.TimestampType;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.wire.batch.Batch;
 import moldau.wire.batch.Header;
+import moldau.wire.batch.Records;
 
 /// What a poll brought of one partition, in the order of offsets.
 public record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
-    /// A poll goes partition by partition.
-    static List<PolledRecords> of(List<Received> all) {
-        List<PolledRecords> parts = new ArrayList<>();
-        List<ConsumerRecord<byte[], byte[]>> records = null;
-        Received first = null;
-        Optional<Integer> epoch = Optional.empty();
-        for (Received each : all) {
-            if (first == null || each.partition() != first.partition()
-                    || !each.topic().equals(first.topic())) {
-                first = each;
-                records = new ArrayList<>();
-                parts.add(new PolledRecords(new TopicPartition(each.topic(), each.partition()), records));
-            }
-            if (epoch.orElse(-1) != each.leaderEpoch()) {
-                epoch = each.leaderEpoch() < 0 ? Optional.empty() : Optional.of(each.leaderEpoch());
-            }
-            records.add(of(each, epoch));
+    /// Makes records what tasks take, where their bytes lie. For one consumer.
+    static final class Shaping implements Shape<ConsumerRecord<byte[], byte[]>> {
+        private Optional<Integer> epoch = Optional.empty();
+
+        @Override
+        public ConsumerRecord<byte[], byte[]> of(TopicPartition partition, Batch batch, Records at) {
+            int leaderEpoch = batch.leaderEpoch();
+            if (epoch.orElse(-1) != leaderEpoch) epoch = leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
+            byte[] key = at.keyBytes();
+            byte[] value = at.valueBytes();
+            return new ConsumerRecord<>(partition.topic(), partition.partition(), at.offset(), at.timestamp(),
+                    batch.isAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
+                    key == null ? ConsumerRecord.NULL_SIZE : key.length,
+                    value == null ? ConsumerRecord.NULL_SIZE : value.length,
+                    key, value, at.headerCount() == 0 ? new RecordHeaders() : headers(at.headers()), epoch);
         }
+    }
+
+    /// @param consumer that was opened with a [Shaping]
+    @SuppressWarnings("unchecked")
+    static List<PolledRecords> poll(Consumer consumer, Duration timeout) {
+        ArrayList<PolledRecords> parts = new ArrayList<>();
+        // A poll goes partition by partition.
+        consumer.poll(timeout, (partition, record) -> {
+            if (parts.isEmpty() || !parts.getLast().partition.equals(partition)) {
+                parts.add(new PolledRecords(partition, new ArrayList<>()));
+            }
+            parts.getLast().records.add((ConsumerRecord<byte[], byte[]>) record);
+        });
         return parts;
     }
 
-    private static ConsumerRecord<byte[], byte[]> of(Received each, Optional<Integer> epoch) {
+    static RecordHeaders headers(List<Header> plain) {
         RecordHeaders headers = new RecordHeaders();
-        for (int i = 0; i < each.headers().size(); i++) {
-            Header header = each.headers().get(i);
-            headers.add(header.key(), bytes(header.value()));
-        }
-        return new ConsumerRecord<>(each.topic(), each.partition(), each.offset(), each.timestampMs(),
-                each.appendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
-                each.key() == null ? ConsumerRecord.NULL_SIZE : each.key().length,
-                each.value() == null ? ConsumerRecord.NULL_SIZE : each.value().length,
-                each.key(), each.value(), headers, epoch);
+        for (Header each : plain) headers.add(each.key(), bytes(each.value()));
+        return headers;
     }
 
     static byte[] bytes(ByteBuffer value) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.client.Event;
 import moldau.client.common.header.Headers;
-import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.producer.ProducerRecord;
 import moldau.wire.batch.Header;
 
@@ -13,10 +12,12 @@ public final class ProducerRecords {
     private ProducerRecords() {}
 
     public static ProducerRecord<byte[], byte[]> of(Event event) {
-        RecordHeaders headers = new RecordHeaders();
-        for (Header each : event.headers()) headers.add(each.key(), PolledRecords.bytes(each.value()));
         return new ProducerRecord<>(event.topic(), event.partition() < 0 ? null : event.partition(),
-                event.timestampMs() < 0 ? null : event.timestampMs(), event.key(), event.value(), headers);
+                event.timestampMs() < 0 ? null : event.timestampMs(), event.key(), event.value(), headers(event));
+    }
+
+    public static Headers headers(Event event) {
+        return PolledRecords.headers(event.headers());
     }
 
     public static Event event(ProducerRecord<byte[], byte[]> record) {

@@ -11,6 +11,7 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.producer.SharedReceipt;
 import moldau.client.producer.Producer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +39,8 @@ final class SuppliedTaskProducer implements TaskProducer {
     }
 
     @Override
-    public void send(Event event, Receipt receipt) {
+    public void send(Event event, Receipt given) {
+        Receipt receipt = SharedReceipt.single(given, event);
         try {
             begin();
             producer.send(ProducerRecords.of(event), (written, failure) -> {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import moldau.client.Event;
 import moldau.client.Receipt;
@@ -19,6 +20,7 @@ import moldau.client.common.errors.Translation;
 import moldau.client.common.header.Headers;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.producer.SharedReceipt;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.clients.ProducerRecords;
 import moldau.streams.engine.clients.TaskProducer;
@@ -32,6 +34,7 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.processor.TaskId;
+import moldau.streams.processor.api.RecordMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,8 @@ import org.slf4j.LoggerFactory;
 /// does not let it pass, the next call of the thread throws.
 final class RecordSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordSender.class);
+    /// How many routes a task remembers. A power of two.
+    private static final int ROUTES_MAX = 64;
 
     private final TaskProducer producer;
     private final ProductionExceptionHandler handler;
@@ -67,6 +72,8 @@ final class RecordSender implements AutoCloseable {
     /// @param changelogs topics that it keeps its stores in
     TaskOutput of(TaskId task, Set<String> changelogs) {
         return new TaskOutput() {
+            private final Route[] routes = new Route[ROUTES_MAX];
+
             @Override
             public void send(String topic, int partition, byte[] key, byte[] value, long timestampMs,
                     Headers headers) {
@@ -75,13 +82,19 @@ final class RecordSender implements AutoCloseable {
 
             @Override
             public void sendResult(String topic, int partition, byte[] key, byte[] value, long timestampMs,
-                    Headers headers, String sink, RecordOrigin origin) {
+                    Headers headers, String sink, RecordMetadata origin) {
                 // This transaction will be aborted, and the handler need not hear of all that would have been in it.
                 if (isTransactional && failure != null) return;
                 Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
-                producer.send(event,
-                        new Errand(RecordSender.this, task, event, changelogs.contains(topic), sink, origin, gap));
+                int slot = topic.hashCode() + Objects.hashCode(sink) & ROUTES_MAX - 1;
+                Route route = routes[slot];
+                if (route == null || !route.takes(event, sink, origin)) {
+                    route = new Route(task, event, changelogs.contains(topic), sink, origin);
+                    routes[slot] = route;
+                }
+                route.offset = origin == null ? -1 : origin.offset();
+                producer.send(event, route);
             }
 
             @Override
@@ -96,7 +109,58 @@ final class RecordSender implements AutoCloseable {
         };
     }
 
-    /// What is remembered of a record until it is written.
+    /// What many records have in common until they are written: where they come from, and where they go.
+    private final class Route implements SharedReceipt {
+        private final TaskId task;
+        private final String topic;
+        private final boolean hasPartition;
+        private final boolean wantsOffset;
+        /// Null if they are no results.
+        private final String sink;
+        private final String inputTopic;
+        private final int inputPartition;
+        private final Gap gapBefore = gap;
+        /// Of the input record whose result is being sent.
+        private long offset;
+
+        Route(TaskId task, Event first, boolean wantsOffset, String sink, RecordMetadata origin) {
+            this.task = task;
+            this.topic = first.topic();
+            this.hasPartition = first.partition() != Event.ANY;
+            this.wantsOffset = wantsOffset;
+            this.sink = sink;
+            this.inputTopic = origin == null ? null : origin.topic();
+            this.inputPartition = origin == null ? -1 : origin.partition();
+        }
+
+        boolean takes(Event event, String itsSink, RecordMetadata origin) {
+            return topic.equals(event.topic()) && hasPartition == (event.partition() != Event.ANY)
+                    && Objects.equals(sink, itsSink) && gapBefore == gap
+                    && (origin == null
+                            || Objects.equals(inputTopic, origin.topic()) && inputPartition == origin.partition());
+        }
+
+        @Override
+        public long tag() {
+            return offset;
+        }
+
+        @Override
+        public void written(TopicPartition partition, long writtenOffset, long timestampMs) {
+            if (wantsOffset) note(partition, writtenOffset);
+        }
+
+        @Override
+        public Receipt of(Event event, long inputOffset) {
+            Event given = new Event(topic, hasPartition ? event.partition() : Event.ANY, event.timestampMs(),
+                    event.key(), event.value(), event.headers());
+            RecordOrigin origin = sink == null ? null : new RecordOrigin(inputTopic, inputPartition, inputOffset,
+                    event.timestampMs(), ProducerRecords.headers(event), null, null);
+            return new Errand(RecordSender.this, task, given, wantsOffset, sink, origin, gapBefore);
+        }
+    }
+
+    /// All that is known of one record, for the handler.
     ///
     /// @param sink null, as is the origin, if it is not a result
     /// @param gapBefore what the transaction lacked when the record was sent; mostly null

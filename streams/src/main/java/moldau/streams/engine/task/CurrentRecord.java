@@ -4,9 +4,10 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.processor.api.Record;
+import moldau.streams.processor.api.RecordMetadata;
 
 /// The record at work in a task, and the time. One object, changed with each record and hop.
-final class CurrentRecord {
+final class CurrentRecord implements RecordMetadata {
     String topic;
     int partition = -1;
     long offset = -1;
@@ -48,9 +49,19 @@ final class CurrentRecord {
         origin = other;
     }
 
-    /// Without the input's bytes, which would stay in memory for as long as a result waits to be written.
-    RecordOrigin bareOrigin() {
-        return new RecordOrigin(topic, partition, offset, timestamp, headers, null, null);
+    @Override
+    public String topic() {
+        return topic;
+    }
+
+    @Override
+    public int partition() {
+        return partition;
+    }
+
+    @Override
+    public long offset() {
+        return offset;
     }
 
     /// A value to keep. Made when first asked for.

@@ -76,7 +76,7 @@ final class SinkStep extends TaskStep {
     }
 
     private void send(String topic, int partition, byte[] key, byte[] value, long timestampMs, Headers headers) {
-        task.output.sendResult(topic, partition, key, value, timestampMs, headers, name, task.now.bareOrigin());
+        task.output.sendResult(topic, partition, key, value, timestampMs, headers, name, task.now);
         (fixedMeters != null ? fixedMeters : task.meters.produced(name, topic)).passed(key, value, headers);
         nodeMeters.reached(task.now.wallClockMs - timestampMs);
     }

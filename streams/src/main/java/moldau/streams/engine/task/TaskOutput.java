@@ -1,6 +1,7 @@
 package moldau.streams.engine.task;
 
 import moldau.client.common.header.Headers;
+import moldau.streams.processor.api.RecordMetadata;
 
 /// Where a task's records go: results and changes of stores.
 public interface TaskOutput {
@@ -15,9 +16,9 @@ public interface TaskOutput {
 
     /// The same for the result of a sink, of which a handler is told more if it cannot be written.
     ///
-    /// @param origin the input record that it was made of
+    /// @param origin the input record that it was made of; borrowed until this returns
     default void sendResult(String topic, int partition, byte[] key, byte[] value, long timestampMs,
-            Headers headers, String sink, RecordOrigin origin) {
+            Headers headers, String sink, RecordMetadata origin) {
         send(topic, partition, key, value, timestampMs, headers);
     }
 
