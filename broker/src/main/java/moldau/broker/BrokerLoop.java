@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -24,6 +25,7 @@ import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
+import moldau.broker.connection.Apis;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.controller.DirectoryReports;
@@ -69,6 +71,7 @@ final class BrokerLoop {
 
     private final World world;
     private final NodeSettings node;
+    private final UnaryOperator<Apis> front;
     private final Shard shard;
     private final Components components = new Components();
     private final AssignedPartitions assigned;
@@ -88,6 +91,7 @@ final class BrokerLoop {
     BrokerLoop(Common common, int index, Component settings) {
         this.world = common.world();
         this.node = common.node();
+        this.front = common.needs().front();
         this.shard = common.shards().at(index);
         Needs needs = common.needs();
         var configs = new Configs(node);
@@ -208,7 +212,7 @@ final class BrokerLoop {
     /// Gives clients something to talk to: `table` needs all loops, so it comes last.
     void answer(Map<Api, Handler> table, Admission admission) {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
-                admission, new Dispatch(table, shard), Refusals::log);
+                admission, front.apply(new Dispatch(table, shard)), Refusals::log);
     }
 
     Loop loop() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -24,6 +25,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.connection.Admission;
+import moldau.broker.connection.Apis;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
@@ -84,9 +86,10 @@ final class BrokerSide {
     /// What the broker side needs from the rest of the node.
     ///
     /// @param network by which other brokers are reached
+    /// @param front what stands between connections and the handlers of a loop
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
-            LongSupplier brokerEpoch) {}
+            LongSupplier brokerEpoch, UnaryOperator<Apis> front) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {

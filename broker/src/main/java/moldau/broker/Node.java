@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Task;
@@ -19,8 +20,10 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
+import moldau.broker.connection.Apis;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.controller.ClusterFeed;
+import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.metadata.MetadataLog;
@@ -71,7 +74,7 @@ public final class Node {
     /// What goes with the role controller; null without it.
     private final ControllerSide controller;
 
-    private Node(World world, NodeSettings settings, Guards guards, Home home) {
+    private Node(World world, NodeSettings settings, Guards guards, Home home, UnaryOperator<Apis> front) {
         this.world = world;
         this.settings = settings;
         this.home = home;
@@ -86,7 +89,7 @@ public final class Node {
         var features = new FeatureTable(settings.settings().get(settings.isBroker()
                 ? BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE
                 : BrokerSettings.UNSTABLE_API_VERSIONS_ENABLE));
-        this.broker = settings.isBroker() ? newBroker(features) : null;
+        this.broker = settings.isBroker() ? newBroker(features, front) : null;
         this.listenerChanges = broker == null ? null
                 : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo);
         this.feed = broker == null ? ClusterFeed.ofController(loop)
@@ -106,10 +109,10 @@ public final class Node {
                         : Network.SocketBuffers.BACKLOG);
     }
 
-    private BrokerSide newBroker(FeatureTable features) {
+    private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
-                        this::brokerEpoch),
+                        this::brokerEpoch, front),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -165,11 +168,16 @@ public final class Node {
     /// As [#start], for who cannot wait: a simulation has one thread. Opens the directories, which
     /// may take long, and goes on by itself.
     public static Node launch(World world, NodeSettings settings, String clusterId) {
+        return launch(world, settings, clusterId, UnaryOperator.identity());
+    }
+
+    /// @param front is given the broker's handlers of each loop, and answers in their place: for ordered faults
+    public static Node launch(World world, NodeSettings settings, String clusterId, UnaryOperator<Apis> front) {
         SettingsRefused.unlessProtected(settings);
         var guards = Guards.of(world, settings);
         Home home = Home.open(world, settings, clusterId);
         try {
-            var node = new Node(world, settings, guards, home);
+            var node = new Node(world, settings, guards, home, front);
             node.run();
             return node;
         } catch (RuntimeException | Error e) {
@@ -301,7 +309,8 @@ public final class Node {
         ready.completeExceptionally(new NodeRefused(error, why));
     }
 
-    private long brokerEpoch() {
+    /// The epoch of this broker's registration; -1 before it has one. On any thread.
+    public long brokerEpoch() {
         Membership member = membership;
         return member == null ? -1 : member.epoch();
     }
@@ -323,6 +332,11 @@ public final class Node {
 
     public String clusterId() {
         return home.clusterId();
+    }
+
+    /// The way to the active controller, wherever it is.
+    public ControllerChannel activeController() {
+        return elsewhere.controller();
     }
 
     /// What this node counts, and how it fares.

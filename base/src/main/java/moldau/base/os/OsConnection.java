@@ -134,8 +134,19 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
             slice.release();
             return;
         }
-        outgoing.add((OsSlice) slice);
+        if (slice instanceof OsSlice ofFile) outgoing.add(ofFile);
+        else sendCopy(slice);
         sendLater();
+    }
+
+    /// The kernel cannot send from a disk that lies in memory.
+    private void sendCopy(Disk.Slice slice) {
+        ByteBuffer copy = ByteBuffer.allocate(slice.bytes());
+        slice.file().read(slice.position(), copy);
+        slice.release();
+        // What was cut off meanwhile leaves a frame that cannot be completed.
+        if (copy.hasRemaining()) close(Reason.RESET);
+        else outgoing.add(copy.flip());
     }
 
     private void sendLater() {

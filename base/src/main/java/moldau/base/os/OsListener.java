@@ -118,7 +118,7 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
 
     private void pause(long nanos) {
         key.interestOps(0);
-        home.at(System.nanoTime() + nanos, () -> {
+        home.at(home.nowNanos() + nanos, () -> {
             if (key.isValid()) key.interestOps(SelectionKey.OP_ACCEPT);
         });
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
+import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Task;
 
@@ -32,6 +33,7 @@ final class OsLoop implements Loop {
 
     private final String name;
     private final int index;
+    private final Clock clock;
     private final Bugs bugs;
     private final Selector selector;
     private final Mailbox mailbox;
@@ -68,9 +70,10 @@ final class OsLoop implements Loop {
         }
     }
 
-    OsLoop(String name, int index, OsWorld.Options options, Buffers.Budget budget) {
+    OsLoop(String name, int index, OsWorld.Options options, Clock clock, Buffers.Budget budget) {
         this.name = name;
         this.index = index;
+        this.clock = clock;
         this.bugs = options.bugs();
         this.mailbox = new Mailbox(options.mailboxTasksMax());
         this.buffers = new Buffers(this, budget, options.keptBytesMax());
@@ -154,6 +157,10 @@ final class OsLoop implements Loop {
         return name;
     }
 
+    long nowNanos() {
+        return clock.nowNanos();
+    }
+
     Selector selector() {
         return selector;
     }
@@ -207,7 +214,7 @@ final class OsLoop implements Loop {
     private long waitMs() {
         if (!unsent.isEmpty() || !turnEnd.isEmpty() || hasMail()) return 0;
         if (timers.isEmpty()) return -1;
-        long nanos = timers.firstNanos() - System.nanoTime();
+        long nanos = timers.firstNanos() - clock.nowNanos();
         return nanos <= 0 ? 0 : (nanos + 999_999) / 1_000_000;
     }
 
@@ -246,7 +253,7 @@ final class OsLoop implements Loop {
     }
 
     private void runTimers() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = clock.nowNanos();
         for (int left = TIMERS_PER_TURN; left > 0; left--) {
             Task task = timers.takeDue(nowNanos);
             if (task == null) return;

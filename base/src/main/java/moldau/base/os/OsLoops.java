@@ -1,22 +1,25 @@
 package moldau.base.os;
 
 import moldau.base.Buffers;
+import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Loops;
 
 /// The loops of a node. The controller's is made when somebody asks for it.
 final class OsLoops implements Loops {
     private final OsWorld.Options options;
+    private final Clock clock;
     private final Buffers.Budget budget;
     private final OsLoop[] data;
     private OsLoop controller;
 
-    OsLoops(OsWorld.Options options) {
+    OsLoops(OsWorld.Options options, Clock clock) {
         this.options = options;
+        this.clock = clock;
         this.budget = new Buffers.Budget(options.bufferBytesMax());
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
-            data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, budget);
+            data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, clock, budget);
         }
         for (OsLoop loop : data) loop.start();
     }
@@ -34,7 +37,7 @@ final class OsLoops implements Loops {
     @Override
     public synchronized Loop controller() {
         if (controller == null) {
-            controller = new OsLoop(options.name() + "-controller", data.length, options, budget);
+            controller = new OsLoop(options.name() + "-controller", data.length, options, clock, budget);
             controller.start();
         }
         return controller;

@@ -18,7 +18,10 @@ import moldau.base.Work;
 import moldau.base.World;
 
 /// The real world of one node. Making one starts its loops; closing it stops them.
-public final class OsWorld implements World, AutoCloseable {
+///
+/// A node in a program's test has a subclass, which puts other disks in.
+public class OsWorld implements World, AutoCloseable {
+    private final Clock clock;
     private final OsWork work;
     private final OsLoops loops;
     private final OsNetwork network;
@@ -71,14 +74,20 @@ public final class OsWorld implements World, AutoCloseable {
     }
 
     public OsWorld(Options options) {
+        this(options, OsClock.CLOCK);
+    }
+
+    /// @param clock runs as fast as the machine's, and may leap ahead; a loop sees a leap at its next turn
+    protected OsWorld(Options options, Clock clock) {
+        this.clock = clock;
         this.work = new OsWork(options.name(), options.workers());
-        this.loops = new OsLoops(options);
+        this.loops = new OsLoops(options, clock);
         this.network = new OsNetwork(work);
     }
 
     @Override
     public Clock clock() {
-        return OsClock.CLOCK;
+        return clock;
     }
 
     @Override

@@ -7,6 +7,7 @@ import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.Logback;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
@@ -68,6 +69,7 @@ public final class AlterConfigs implements Handler {
             return result(resource, Errors.INVALID_REQUEST, "Unexpected broker id " + resource.resourceName()
                     + ", expected " + nodeId);
         }
+        if (!Logback.isInUse()) return result(resource, Errors.INVALID_REQUEST, Logback.MISSING);
         LogLevels levels = LogLevels.ofProcess();
         var wanted = new TreeMap<String, String>();
         for (var config : resource.configs()) {

@@ -13,6 +13,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.Logback;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
@@ -79,6 +80,7 @@ public final class DescribeConfigs implements Handler {
                 if (name.isEmpty()) {
                     yield wrong(asked, Errors.INVALID_REQUEST, "Broker id must not be empty");
                 }
+                if (!Logback.isInUse()) yield wrong(asked, Errors.INVALID_REQUEST, Logback.MISSING);
                 yield name.equals(Integer.toString(nodeId))
                         ? found(asked, body, ConfigDescriptions.loggers(LogLevels.ofProcess().all(), wanted))
                         : wrong(asked, Errors.INVALID_REQUEST, notUs(name));
