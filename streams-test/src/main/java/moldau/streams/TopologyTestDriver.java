@@ -232,6 +232,7 @@ public class TopologyTestDriver implements Closeable {
         task.prepareCommit();
         task.committable();
         task.committed();
+        task.logged(Map.of());
     }
 
     /// Pipes records back into the topology that it wrote to topics which it reads.

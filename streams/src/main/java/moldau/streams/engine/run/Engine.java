@@ -45,6 +45,7 @@ import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.task.Cleanup;
+import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsNotStartedException;
@@ -250,7 +251,10 @@ public final class Engine {
     }
 
     private void shareCache() {
-        for (TaskLoop each : threads.values()) each.cache().resize(config.cacheBytes() / threads.size());
+        for (TaskLoop each : threads.values()) {
+            each.cache().resize(config.cacheBytes() / threads.size());
+            each.boundUncommitted(StreamTask.uncommittedBytesMax(config) / threads.size());
+        }
     }
 
     /// Whether the caller is one of the threads whose end it would wait for.
@@ -265,7 +269,7 @@ public final class Engine {
         try {
             while (!lifecycle.isOver()) {
                 Thread.sleep(Math.max(1_000, delayMs));
-                directory.deleteUnused(delayMs, System.currentTimeMillis());
+                directory.deleteUnused(delayMs, System.currentTimeMillis()).forEach(application.idleState()::taken);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -36,7 +36,7 @@ final class GlobalStores implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(GlobalStores.class);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /// How often the stores note how far they are, which a restart goes on from.
+    /// How often stores of the program's own note how far they are, which a restart goes on from.
     private static final long CHECKPOINT_MS = 10_000;
 
     private final Application application;
@@ -189,17 +189,20 @@ final class GlobalStores implements Runnable {
             while (task.buffered(each.partition()) > 0) task.process(nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
         }
+        if (!came.isEmpty()) task.files().forEach((name, files) -> files.commit(applied(name)));
         return came;
+    }
+
+    private Map<TopicPartition, Long> applied(String store) {
+        Map<TopicPartition, Long> its = new HashMap<>(applied);
+        its.keySet().removeIf(input -> !inputs.get(input).equals(store));
+        return its;
     }
 
     private void checkpoint() {
         task.prepareCommit();
         task.committed();
-        task.stateStores().forEach((name, store) -> {
-            Map<TopicPartition, Long> its = new HashMap<>(applied);
-            its.keySet().removeIf(input -> !inputs.get(input).equals(name));
-            store.commit(its);
-        });
+        task.stateStores().forEach((name, store) -> store.commit(applied(name)));
     }
 
     private void close(boolean isClean) {

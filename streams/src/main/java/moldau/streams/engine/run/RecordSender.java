@@ -52,6 +52,7 @@ final class RecordSender implements AutoCloseable {
     private final boolean isTransactional;
     /// Whether something was sent since [#sendNow]. Of the thread alone.
     private boolean isHolding;
+    private boolean hasSent;
     private volatile KafkaException failure;
     /// The first record of the open transaction that a handler has let go; null if there is none.
     private volatile Gap gap;
@@ -87,6 +88,7 @@ final class RecordSender implements AutoCloseable {
                 if (isTransactional && failure != null) return;
                 Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
+                hasSent = true;
                 int slot = topic.hashCode() + Objects.hashCode(sink) & ROUTES_MAX - 1;
                 Route route = routes[slot];
                 if (route == null || !route.takes(event, sink, origin)) {
@@ -314,9 +316,13 @@ final class RecordSender implements AutoCloseable {
         gap = null;
     }
 
-    /// Has nobody ever read what was sent since the last commit.
+    /// Has nobody ever read what was sent since the last commit. Without transactions it cannot be taken back, and
+    /// has to arrive before stores read their changelogs to the end.
     void giveUp() {
-        if (!isTransactional) return;
+        if (!isTransactional) {
+            if (hasSent) producer.flush();
+            return;
+        }
         synchronized (this) {
             isGivingUp = true;
         }

@@ -5,14 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskIdFormatException;
@@ -84,6 +84,9 @@ final class StateDirectory implements AutoCloseable {
                         + ". Two on one machine need different settings of state.dir.");
             }
             processId = readProcessId();
+            try (var halfDeleted = Files.newDirectoryStream(path, "*" + Trees.GOING)) {
+                for (Path each : halfDeleted) Trees.delete(each);
+            }
         } catch (IOException failure) {
             throw new ProcessorStateException("The state directory " + path + " cannot be used: "
                     + failure, failure);
@@ -187,25 +190,39 @@ final class StateDirectory implements AutoCloseable {
     }
 
     /// Deletes the state of tasks that no thread has had for this long.
-    void deleteUnused(long delayMs, long nowWallMs) {
+    ///
+    /// @return those tasks
+    List<TaskId> deleteUnused(long delayMs, long nowWallMs) {
+        List<TaskId> deleted = new ArrayList<>();
         for (TaskId each : tasks()) {
             if (!lock(each, this)) continue;
             try {
                 if (nowWallMs - Files.getLastModifiedTime(of(each)).toMillis() < delayMs) continue;
                 LOG.info("Deletes the state of task {}: it has not been used for {} ms", each, delayMs);
-                delete(of(each));
+                deleted.add(each);
+                Trees.deleteAtOnce(of(each));
             } catch (IOException failure) {
                 LOG.warn("The state of task {} could not be deleted", each, failure);
             } finally {
                 unlock(each, this);
             }
         }
+        return deleted;
+    }
+
+    /// Notes that a task's state was in use until now: changes deep in its directory do not show at the top.
+    void used(TaskId task) {
+        try {
+            if (Files.isDirectory(of(task))) Files.setLastModifiedTime(of(task), FileTime.from(Instant.now()));
+        } catch (IOException failure) {
+            LOG.warn("The state of task {} may be deleted before state.cleanup.delay.ms is over", task, failure);
+        }
     }
 
     /// Deletes what a task has.
     void wipe(TaskId task) {
         try {
-            delete(of(task));
+            Trees.deleteAtOnce(of(task));
         } catch (IOException failure) {
             throw new ProcessorStateException("The state of task " + task + " in " + of(task)
                     + " cannot be deleted: " + failure, failure);
@@ -217,8 +234,8 @@ final class StateDirectory implements AutoCloseable {
         if (!isKept) return;
         open();
         try {
-            for (TaskId each : tasks()) delete(of(each));
-            delete(path.resolve("global"));
+            for (TaskId each : tasks()) Trees.deleteAtOnce(of(each));
+            Trees.deleteAtOnce(path.resolve("global"));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
         } catch (IOException failure) {
@@ -226,24 +243,6 @@ final class StateDirectory implements AutoCloseable {
         } finally {
             close();
         }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) return;
-        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path dir, IOException failure) throws IOException {
-                if (failure != null) throw failure;
-                Files.deleteIfExists(dir);
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 
     @Override

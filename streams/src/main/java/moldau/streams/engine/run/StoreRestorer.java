@@ -31,7 +31,7 @@ final class StoreRestorer implements AutoCloseable {
     /// within these bounds.
     private static final long ASK_MS_MIN = 200;
     private static final long ASK_MS_MAX = 5_000;
-    /// That a store on standby gets between two notes of how far it is, which a restart goes on from.
+    /// That a store of the program's own gets on standby between two notes of how far it is.
     private static final long CHECKPOINT_RECORDS = 100_000;
 
     private final Application application;

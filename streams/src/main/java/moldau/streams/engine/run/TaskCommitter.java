@@ -21,7 +21,7 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskMigratedException;
 
 /// Makes the work of a thread's tasks permanent. Nothing else does, so that results, stores and
-/// offsets stay in step: first all that the tasks have to say is written, then that they have read.
+/// offsets stay in step: first all that the tasks have to say is written, then that they have read, then their stores.
 /// Whoever takes over after a crash reads again what was not committed.
 final class TaskCommitter {
     private static final long CHECKPOINT_RECORDS = 10_000;
@@ -70,6 +70,17 @@ final class TaskCommitter {
         return offsets;
     }
 
+    /// Has the stores write their changes without a commit, as soon as their changelogs have them. Only where nothing
+    /// that was sent is ever taken back: not under exactly-once. Caches keep what they hold, so no result comes early.
+    void persist(Collection<HeldTask> tasks) {
+        assert !exactlyOnce : "the transaction may yet be aborted";
+        logged.putAll(sender.flush());
+        for (HeldTask each : tasks) {
+            if (each.isRunning()) each.task.logged(logged);
+        }
+        logged.clear();
+    }
+
     /// Markers of transactions and aborted records count as done, or the group would seem to lag for ever.
     private void passGaps(HeldTask held, Set<TopicPartition> deleted) {
         for (TopicPartition input : held.task.inputs()) {
@@ -82,8 +93,7 @@ final class TaskCommitter {
         }
     }
 
-    /// Has the stores write down what they have, now and then: after a crash the rest comes from the
-    /// changelogs.
+    /// Has the program's own stores write down what they have, now and then.
     private static void checkpoint(HeldTask task) {
         long count = task.task.meters().processedCount();
         if (count - task.countThen < CHECKPOINT_RECORDS) return;

@@ -51,6 +51,8 @@ final class TaskLoop implements Runnable {
     private static final int MANY_RECORDS = 500;
     /// How long a thread that ends may take for its last commit, or to tell the other instances.
     private static final long FAREWELL_MS = 10_000;
+    /// Without transactions changes need not wait for a commit, and are written when they take so much.
+    private static final long PERSIST_BYTES = 8 << 20;
 
     private final Application application;
     private final ThreadWatch watch;
@@ -74,6 +76,7 @@ final class TaskLoop implements Runnable {
     private volatile boolean isEnding;
     private volatile boolean leavesGroup;
     private volatile boolean isPaused;
+    private volatile long uncommittedBytesMax = Long.MAX_VALUE;
     private boolean isClosed;
     private boolean isAssigned;
     /// Whether the open transaction is to be given up before anything else is sent.
@@ -261,7 +264,7 @@ final class TaskLoop implements Runnable {
         if (tasks.isWaiting()) tasks.open();
         restore(!isPaused && tasks.isRestoring());
         if (isAssigned && !tasks.isWaiting() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
-        if (!isPaused) process();
+        if (!isPaused && !isFull()) process();
         regulate();
         commitInTime();
         purger.purge();
@@ -319,7 +322,7 @@ final class TaskLoop implements Runnable {
     /// How long to wait for records: until something else is due.
     private Duration patience() {
         long waitMs = settings.get(StreamsSettings.POLL_MS);
-        if (isPaused) return Duration.ofMillis(waitMs);
+        if (isPaused || isFull()) return Duration.ofMillis(waitMs);
         long programMs = programClock.getAsLong();
         for (HeldTask each : tasks.all()) {
             if (!each.isRunning()) continue;
@@ -358,7 +361,17 @@ final class TaskLoop implements Runnable {
                 if (each.isRunning() && (isFirst || each.isBusy)) isAnyBusy |= process(each);
             }
             isFirst = false;
-        } while (isAnyBusy && clock.nowMs() < untilMs);
+        } while (isAnyBusy && clock.nowMs() < untilMs && !isFull());
+    }
+
+    /// Whether changes of stores have to be written before more records are processed.
+    private boolean isFull() {
+        return tasks.uncommittedBytes() > uncommittedBytesMax && tasks.hasProgressed();
+    }
+
+    /// @param bytesMax its part of what changes may take while they wait for a commit
+    void boundUncommitted(long bytesMax) {
+        uncommittedBytesMax = application.config().exactlyOnce() ? bytesMax : Math.min(bytesMax, PERSIST_BYTES);
     }
 
     /// @return whether the task has more to do
@@ -400,7 +413,8 @@ final class TaskLoop implements Runnable {
     }
 
     private void commitInTime() {
-        boolean isWanted = clock.nowMs() >= commitAtMs;
+        if (!application.config().exactlyOnce() && isFull()) committer.persist(tasks.all());
+        boolean isWanted = clock.nowMs() >= commitAtMs || isFull();
         for (HeldTask each : tasks.all()) isWanted |= each.isRunning() && each.task.commitWanted();
         if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
     }

@@ -81,6 +81,19 @@ final class Tasks {
         return false;
     }
 
+    /// Whether there is work to commit.
+    boolean hasProgressed() {
+        for (HeldTask each : held.values()) if (each.isRunning() && each.task.hasProgressed()) return true;
+        return false;
+    }
+
+    /// What changes of stores take of the heap while they wait to be written.
+    long uncommittedBytes() {
+        long bytes = 0;
+        for (HeldTask each : held.values()) bytes += each.task.uncommittedBytes();
+        return bytes;
+    }
+
     /// What is here, for the group's leader.
     Map<TaskId, Long> offsetSums() {
         Map<TaskId, Long> sums = application.idleState().offsetSums();
@@ -249,10 +262,10 @@ final class Tasks {
             if (application.directory().isKept()) application.idleState().left(task.id, offsetSum(task));
         });
         cleanup.run(() -> task.task.close(isClean));
+        boolean isInDoubt = cleanup.hasFailed() || !isClean && !task.task.hasOnlyCommitted();
         // Under exactly-once, changes that were never committed must not be found again.
-        if (application.config().exactlyOnce() && (!isClean || cleanup.hasFailed())) {
-            cleanup.run(() -> deleteState(task.id));
-        }
+        if (application.config().exactlyOnce() && isInDoubt) cleanup.run(() -> deleteState(task.id));
+        application.directory().used(task.id);
         application.directory().unlock(task.id, this);
         cleanup.rethrow();
     }
@@ -278,7 +291,8 @@ final class Tasks {
     void revive(Set<TaskId> corrupted) {
         isWaiting = true;
         for (HeldTask each : List.copyOf(held.values())) {
-            if (corrupted.contains(each.id) || each.isRunning() && application.config().exactlyOnce()) wipe(each);
+            if (corrupted.contains(each.id)) wipe(each);
+            else if (each.isRunning() && application.config().exactlyOnce()) close(each, false);
         }
     }
 

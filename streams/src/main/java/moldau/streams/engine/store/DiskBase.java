@@ -5,62 +5,47 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
 import moldau.client.TopicPartition;
-import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.query.Position;
-import org.rocksdb.ColumnFamilyDescriptor;
+import moldau.streams.state.KeyValueIterator;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.MutableDBOptions;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/// One database of RocksDB with the layout that Kafka Streams has, so that state directories can be
-/// taken over. Its column families:
+/// One database of a store. In a task, changes wait in memory, and a commit writes them with the changelog's offset
+/// as one batch to the write-ahead log: whenever the process ends, the database has what the changelog has up to the
+/// offset that it names. So its status stays that of a closed one, and Kafka Streams trusts it, too.
 ///
-/// ```
-/// default                             plain values
-/// keyValueWithTimestamp               Layout.TIMESTAMPED
-/// keyValueWithTimestampAndHeaders     Layout.HEADERS
-/// sessionKeyValueWithHeaders          Layout.AGGREGATED
-/// offsets    <changelog>-<partition>  i64 last offset applied
-///            status                   i64 1 while open, 0 once closed
-///            position                 see DiskPosition
-/// ```
-///
-/// There is no write-ahead log: data and offsets reach the disk together, or not at all, and then
-/// the changelog has them.
+/// Outside of a task nobody commits. Changes are made at once then, and without the log.
 final class DiskBase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
-
-    private static final Comparator<KeyValue<byte[], byte[]>> BY_KEY =
-            (one, other) -> Arrays.compareUnsigned(one.key, other.key);
-    private static final int BATCH_ENTRIES = 1_000;
 
     private final String store;
     private final File directory;
     private final DiskOptions options;
     private final WriteOptions writing;
-    private final Map<String, ColumnFamilyHandle> families = new HashMap<>();
+    private final DiskFamilies families;
     private final ColumnFamilyHandle data;
     private final ColumnFamilyHandle offsets;
     private final RocksDB db;
@@ -76,8 +61,22 @@ final class DiskBase {
     private final DiskLoad load = new DiskLoad();
     /// Whether the load has entries that belong here already.
     private volatile boolean isLoading;
-    /// Changes kept back; null if they are made at once.
-    private List<KeyValue<byte[], byte[]>> gathered;
+    private final Uncommitted uncommitted = new Uncommitted();
+    /// Ranges of keys that go with the next commit.
+    private final List<KeyValue<byte[], byte[]>> doomed = new ArrayList<>();
+    /// What changes may take while they wait; 0 if they do not wait.
+    private long waitingBytesMax;
+    private Content content = Content.COMMITTED;
+    private Map<TopicPartition, Long> lastOffsets;
+    private Position lastPosition;
+
+    private enum Content {
+        COMMITTED,
+        /// It has changes that the next commit is for.
+        AHEAD,
+        /// It has changes that were given up.
+        SPOILED
+    }
 
     /// Loads the native library; a [NoClassDefFoundError] says that there is none.
     static void load() {
@@ -90,24 +89,16 @@ final class DiskBase {
         this.directory = directory;
         this.options = new DiskOptions(store, configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
-        String wanted = family(layout);
-        RocksDB opened = null;
+        DiskFamilies opened = null;
         try {
-            Files.createDirectories(directory.toPath());
-            List<String> names = new ArrayList<>(List.of("default"));
-            for (String existing : existing()) {
-                if (!names.contains(existing)) names.add(existing);
-            }
-            for (String needed : List.of(wanted, "offsets")) {
-                if (!names.contains(needed)) names.add(needed);
-            }
-            opened = open(names);
-            db = opened;
-            data = families.get(wanted);
-            offsets = families.get("offsets");
+            opened = new DiskFamilies(directory, layout, options);
+            families = opened;
+            db = opened.db;
+            data = opened.data;
+            offsets = opened.offsets;
             isOfFirstRelease = asked.areChanged() && DiskPosition.endsAtOnce(db.get(offsets, POSITION));
             values = isOfFirstRelease ? DiskValues.unchanged(layout) : asked;
-            convert(layout);
+            opened.convert(store, writing);
         } catch (IOException | RocksDBException failed) {
             release(opened);
             throw error("open", failed);
@@ -120,93 +111,49 @@ final class DiskBase {
     /// Else the directory would stay locked for as long as the process lives.
     ///
     /// @param opened null if it has not come to that
-    private void release(RocksDB opened) {
-        for (ColumnFamilyHandle family : families.values()) family.close();
+    private void release(DiskFamilies opened) {
         if (opened != null) opened.close();
         writing.close();
         options.close();
     }
 
-    /// All families must be opened, also those of other formats.
-    private List<String> existing() throws RocksDBException {
-        if (!new File(directory, "CURRENT").exists()) return List.of();
-        try (Options any = new Options()) {
-            return RocksDB.listColumnFamilies(any, directory.getPath()).stream()
-                    .map(name -> new String(name, StandardCharsets.UTF_8)).toList();
-        }
-    }
-
-    private static String family(ValueLayout layout) {
-        return switch (layout) {
-            case PLAIN -> "default";
-            case TIMESTAMPED -> "keyValueWithTimestamp";
-            case HEADERS -> "keyValueWithTimestampAndHeaders";
-            case AGGREGATED -> "sessionKeyValueWithHeaders";
-        };
-    }
-
-    private RocksDB open(List<String> names) throws RocksDBException {
-        List<ColumnFamilyDescriptor> wanted = new ArrayList<>();
-        for (String name : names) {
-            wanted.add(new ColumnFamilyDescriptor(
-                    name.getBytes(StandardCharsets.UTF_8), options.family()));
-        }
-        List<ColumnFamilyHandle> handles = new ArrayList<>();
-        RocksDB opened = RocksDB.open(options.database(), directory.getPath(), wanted, handles);
-        for (int i = 0; i < handles.size(); i++) families.put(names.get(i), handles.get(i));
-        return opened;
-    }
-
-    /// Moves what is left in the family of an older format. A store that kept more than it is now
-    /// asked for is refused: headers would be lost.
-    private void convert(ValueLayout layout) throws RocksDBException {
-        for (ValueLayout other : ValueLayout.values()) {
-            ColumnFamilyHandle from = families.get(family(other));
-            if (other == layout || from == null || isEmpty(from)) continue;
-            if (other.ordinal() > layout.ordinal()) {
-                throw new ProcessorStateException("Store " + store + " in " + directory
-                        + " keeps more beside its values than is asked for now (" + other
-                        + ", not " + layout + "). Delete the directory to restore the store from"
-                        + " its changelog.");
-            }
-            try (RocksIterator entries = db.newIterator(from)) {
-                for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                    byte[] old = entries.value();
-                    db.put(data, writing, entries.key(), layout.stored(other.value(old),
-                            other.timestamp(old, -1), new RecordHeaders()));
-                    db.delete(from, writing, entries.key());
-                }
-            }
-        }
-    }
-
-    private boolean isEmpty(ColumnFamilyHandle family) {
-        try (RocksIterator entries = db.newIterator(family)) {
-            entries.seekToFirst();
-            return !entries.isValid();
-        }
-    }
-
-    /// Whether nobody can say how far in its changelog the content is: the last user did not close
-    /// the database, or left no offsets.
+    /// Whether nobody can say how far in its changelog the content is: the last user wrote what was not committed
+    /// and did not close the database, or left no offsets.
     boolean isUncertain() {
-        mustBeOpen();
-        try {
-            byte[] status = db.get(offsets, STATUS);
-            if (status != null && Longs.at(status, 0) != 0) return true;
-            return status == null && !isEmpty(data);
-        } catch (RocksDBException failed) {
-            throw error("read", failed);
-        }
+        byte[] status = note(STATUS);
+        return status == null ? !families.isEmpty(data) : Longs.at(status, 0) != 0;
     }
 
+    /// Whether it was made, and nothing more came of it.
+    boolean isUnused() {
+        return note(STATUS) == null && families.isEmpty(offsets) && families.isEmpty(data);
+    }
+
+    /// From here on changes are made at once.
     void begin() {
-        mustBeOpen();
-        try {
-            db.put(offsets, writing, STATUS, ByteBuffer.allocate(8).putLong(1).array());
-        } catch (RocksDBException failed) {
-            throw error("write", failed);
-        }
+        write(batch -> batch.put(offsets, STATUS, number(1)));
+    }
+
+    /// From here on changes wait for their commit.
+    ///
+    /// @param bytesMax past which they are written all the same, and the database is uncertain until that commit
+    /// @param changelogOffsets that a new database begins with
+    void hold(long bytesMax, Map<TopicPartition, Long> changelogOffsets) {
+        assert bytesMax > 0 : bytesMax;
+        waitingBytesMax = bytesMax;
+        writing.setDisableWAL(false);
+        if (Arrays.equals(note(STATUS), number(0))) return;
+        // Other databases of the store may come to name later offsets, so this one must not be lost with the power.
+        writing.setSync(true);
+        write(batch -> {
+            batch.put(offsets, STATUS, number(0));
+            addOffsets(batch, changelogOffsets);
+        });
+        writing.setSync(false);
+    }
+
+    private static byte[] number(long value) {
+        return ByteBuffer.allocate(8).putLong(value).array();
     }
 
     byte[] get(byte[] key) {
@@ -214,7 +161,8 @@ final class DiskBase {
         long stamp = open.readLock();
         try {
             mustBeOpen();
-            return values.read(db.get(data, key));
+            Uncommitted.Change change = uncommitted.get(key);
+            return values.read(change == null ? db.get(data, key) : copy(change.value()));
         } catch (RocksDBException failed) {
             throw error("read", failed);
         } finally {
@@ -222,55 +170,48 @@ final class DiskBase {
         }
     }
 
-    /// @param value null deletes
-    void put(byte[] key, byte[] shown) {
-        byte[] value = values.written(shown);
-        settle();
-        mustBeOpen();
-        if (gathered != null) {
-            gathered.add(new KeyValue<>(key, value));
-            return;
-        }
-        try {
-            if (value == null) db.delete(data, writing, key);
-            else db.put(data, writing, key, value);
-        } catch (RocksDBException failed) {
-            throw error("write", failed);
-        }
+    /// Programs may use their arrays again, as RocksDB lets them.
+    private static byte[] copy(byte[] bytes) {
+        return bytes == null ? null : bytes.clone();
     }
 
+    /// @param shown null deletes
+    void put(byte[] key, byte[] shown) {
+        settle();
+        mustBeOpen();
+        uncommitted.put(key.clone(), copy(values.written(shown)));
+        if (uncommitted.bytes() > waitingBytesMax) writeAhead();
+    }
+
+    /// No commit can come in the middle of a processor's call, however much it changes.
+    private void writeAhead() {
+        write(batch -> {
+            add(batch, uncommitted.sorted());
+            batch.put(offsets, STATUS, number(1));
+        });
+        uncommitted.clear();
+        if (content == Content.COMMITTED) content = Content.AHEAD;
+    }
+
+    /// Deletes, with the next commit, keys that nobody reads or writes any more.
+    ///
     /// @param to excluded
     void deleteRange(byte[] from, byte[] to) {
-        settle();
-        mustBeOpen();
-        try {
-            db.deleteRange(data, writing, from, to);
-        } catch (RocksDBException failed) {
-            throw error("write", failed);
-        }
+        if (waitingBytesMax > 0) doomed.add(new KeyValue<>(from, to));
+        else write(batch -> batch.deleteRange(data, from, to));
     }
 
-    void gather() {
-        if (gathered == null) gathered = new ArrayList<>();
-    }
-
-    void apply() {
-        List<KeyValue<byte[], byte[]>> all = gathered;
-        gathered = null;
-        if (all == null || all.isEmpty()) return;
-        // A key that comes after the one before finds its place in memory at once.
-        all.sort(BY_KEY);
-        for (int from = 0; from < all.size(); from += BATCH_ENTRIES) {
-            write(all.subList(from, Math.min(all.size(), from + BATCH_ENTRIES)));
-        }
-    }
-
-    /// As [#putAll], for entries of a changelog that is read from its beginning, so of any number.
+    /// Takes entries of a changelog, which may be read from its beginning, so any number of them.
     void fill(Collection<KeyValue<byte[], byte[]>> entries) {
         synchronized (load) {
             isLoading = true;
             if (load.add(values.written(entries))) settle();
         }
+    }
+
+    /// Whether entries that it was filled with wait for more.
+    boolean isLoading() {
+        return isLoading;
     }
 
     /// Has everything be here that it was filled with.
@@ -280,7 +221,7 @@ final class DiskBase {
             if (!isLoading) return;
             List<KeyValue<byte[], byte[]>> sorted = load.take();
             if (DiskLoad.areMany(sorted)) ingest(sorted);
-            else write(sorted);
+            else write(batch -> add(batch, sorted));
             isLoading = false;
         }
     }
@@ -296,22 +237,31 @@ final class DiskBase {
         }
     }
 
-    /// Writes many entries at once; null values delete.
-    void putAll(Collection<KeyValue<byte[], byte[]>> entries) {
-        settle();
-        write(values.written(entries));
+    private interface Batching {
+        void fill(WriteBatch batch) throws RocksDBException;
     }
 
-    private void write(Iterable<KeyValue<byte[], byte[]>> entries) {
+    private void write(Batching changes) {
         mustBeOpen();
         try (WriteBatch batch = new WriteBatch()) {
-            for (KeyValue<byte[], byte[]> entry : entries) {
-                if (entry.value == null) batch.delete(data, entry.key);
-                else batch.put(data, entry.key, entry.value);
-            }
+            changes.fill(batch);
             db.write(writing, batch);
         } catch (RocksDBException failed) {
             throw error("write", failed);
+        }
+    }
+
+    /// @param sorted since a key that comes after the one before finds its place in memory at once
+    private void add(WriteBatch batch, List<KeyValue<byte[], byte[]>> sorted) throws RocksDBException {
+        for (KeyValue<byte[], byte[]> entry : sorted) {
+            if (entry.value == null) batch.delete(data, entry.key);
+            else batch.put(data, entry.key, entry.value);
+        }
+    }
+
+    private void addOffsets(WriteBatch batch, Map<TopicPartition, Long> changelogOffsets) throws RocksDBException {
+        for (Map.Entry<TopicPartition, Long> each : changelogOffsets.entrySet()) {
+            batch.put(offsets, name(each.getKey()), number(each.getValue()));
         }
     }
 
@@ -319,15 +269,21 @@ final class DiskBase {
     ///
     /// @param from null is no bound
     /// @param to null is no bound
-    DiskEntries range(byte[] from, byte[] to, boolean backwards) {
+    KeyValueIterator<Bytes, byte[]> range(byte[] from, byte[] to, boolean backwards) {
         settle();
         long stamp = open.readLock();
         try {
             mustBeOpen();
-            DiskEntries entries =
-                    new DiskEntries(db.newIterator(data), from, to, backwards, values, iterators::remove);
+            RocksIterator stored;
+            Iterator<KeyValue<Bytes, byte[]>> waiting;
+            // No commit may take changes away between the two.
+            synchronized (uncommitted) {
+                stored = db.newIterator(data);
+                waiting = uncommitted.range(from, to, backwards);
+            }
+            DiskEntries entries = new DiskEntries(stored, from, to, backwards, values, iterators::remove);
             iterators.add(entries);
-            return entries;
+            return waiting == null ? entries : entries.below(waiting);
         } finally {
             open.unlockRead(stamp);
         }
@@ -345,7 +301,7 @@ final class DiskBase {
         long stamp = open.readLock();
         try {
             mustBeOpen();
-            return db.getLongProperty(data, "rocksdb.estimate-num-keys");
+            return Math.max(0, db.getLongProperty(data, "rocksdb.estimate-num-keys") + uncommitted.addedKeys());
         } catch (RocksDBException failed) {
             throw error("read", failed);
         } finally {
@@ -353,19 +309,53 @@ final class DiskBase {
         }
     }
 
-    /// Notes how far the content is. It reaches the disk with the content.
+    /// Writes the changes that wait and how far the content is with them: all of that, or nothing.
     void commit(Map<TopicPartition, Long> changelogOffsets, Position position) {
         settle();
-        mustBeOpen();
-        assert gathered == null : "offsets would say more than there is";
+        boolean isSame = uncommitted.bytes() == 0 && doomed.isEmpty() && content == Content.COMMITTED
+                && changelogOffsets.equals(lastOffsets) && position.equals(lastPosition);
+        if (isSame) return;
+        boolean catchesUp = waitingBytesMax > 0 && content == Content.AHEAD;
+        write(batch -> {
+            add(batch, uncommitted.sorted());
+            for (KeyValue<byte[], byte[]> each : doomed) batch.deleteRange(data, each.key, each.value);
+            addOffsets(batch, changelogOffsets);
+            batch.put(offsets, POSITION, DiskPosition.write(position, !isOfFirstRelease));
+            if (catchesUp) batch.put(offsets, STATUS, number(0));
+        });
+        if (catchesUp) content = Content.COMMITTED;
+        lastOffsets = Map.copyOf(changelogOffsets);
+        lastPosition = position;
+        discard();
+    }
+
+    /// Drops the changes that wait.
+    void discard() {
+        uncommitted.clear();
+        doomed.clear();
+        if (content == Content.AHEAD) content = Content.SPOILED;
+    }
+
+    long uncommittedBytes() {
+        return uncommitted.bytes();
+    }
+
+    boolean hasOnlyCommitted() {
+        return content == Content.COMMITTED;
+    }
+
+    /// As [Durable#snapshot].
+    void snapshot(Path to) {
+        long stamp = open.readLock();
         try {
-            for (Map.Entry<TopicPartition, Long> each : changelogOffsets.entrySet()) {
-                db.put(offsets, writing, name(each.getKey()),
-                        ByteBuffer.allocate(8).putLong(each.getValue()).array());
+            mustBeOpen();
+            try (Checkpoint checkpoint = Checkpoint.create(db)) {
+                checkpoint.createCheckpoint(to.toString());
             }
-            db.put(offsets, writing, POSITION, DiskPosition.write(position, !isOfFirstRelease));
         } catch (RocksDBException failed) {
-            throw error("write", failed);
+            throw error("make a snapshot of", failed);
+        } finally {
+            open.unlockRead(stamp);
         }
     }
 
@@ -375,19 +365,18 @@ final class DiskBase {
 
     /// Null if it is unknown.
     Long committedOffset(TopicPartition changelog) {
-        mustBeOpen();
-        try {
-            byte[] offset = db.get(offsets, name(changelog));
-            return offset == null ? null : Longs.at(offset, 0);
-        } catch (RocksDBException failed) {
-            throw error("read", failed);
-        }
+        byte[] offset = note(name(changelog));
+        return offset == null ? null : Longs.at(offset, 0);
     }
 
     Position position() {
+        return DiskPosition.read(note(POSITION));
+    }
+
+    private byte[] note(byte[] name) {
         mustBeOpen();
         try {
-            return DiskPosition.read(db.get(offsets, POSITION));
+            return db.get(offsets, name);
         } catch (RocksDBException failed) {
             throw error("read", failed);
         }
@@ -417,12 +406,8 @@ final class DiskBase {
     void flush() {
         settle();
         mustBeOpen();
-        write();
-    }
-
-    private void write() {
-        try (FlushOptions flushing = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(flushing, List.copyOf(families.values()));
+        try {
+            families.flush();
         } catch (RocksDBException failed) {
             throw error("write", failed);
         }
@@ -432,7 +417,7 @@ final class DiskBase {
     private enum End {
         /// Everything is on disk, and may be trusted.
         WHOLE,
-        /// Those who need exactly what was committed must not trust it.
+        /// If changes were made at once, those who need exactly what was committed must not trust it.
         ABANDONED,
         DELETED
     }
@@ -448,7 +433,13 @@ final class DiskBase {
     /// Closes the database and deletes its directory.
     void destroy() {
         end(End.DELETED);
-        delete(directory);
+        try {
+            // Without this file the rest is known to be no database, if the process ends before it is gone.
+            Files.deleteIfExists(directory.toPath().resolve(DiskFamilies.CURRENT));
+            Trees.delete(directory.toPath());
+        } catch (IOException failed) {
+            throw error("delete", failed);
+        }
     }
 
     /// Iterators that are still open end, too.
@@ -460,8 +451,12 @@ final class DiskBase {
             else settle();
             closed = true;
             for (DiskEntries each : List.copyOf(iterators)) each.close();
-            finish(end);
-            release(db);
+            uncommitted.clear();
+            try {
+                finish(end);
+            } finally {
+                release(families);
+            }
         } finally {
             open.unlockWrite(stamp);
         }
@@ -471,25 +466,15 @@ final class DiskBase {
         try {
             switch (end) {
                 case WHOLE -> {
-                    db.put(offsets, writing, STATUS, new byte[8]);
-                    write();
+                    if (waitingBytesMax == 0) db.put(offsets, writing, STATUS, number(0));
+                    families.flush();
                 }
-                case ABANDONED -> write();
+                case ABANDONED -> families.flush();
                 case DELETED -> db.setDBOptions(MutableDBOptions.builder()
                         .setAvoidFlushDuringShutdown(true).build());
             }
         } catch (RocksDBException failed) {
             throw error("close", failed);
-        }
-    }
-
-    private static void delete(File file) {
-        File[] inside = file.listFiles();
-        if (inside != null) {
-            for (File each : inside) delete(each);
-        }
-        if (!file.delete() && file.exists()) {
-            throw new ProcessorStateException(file + " could not be deleted.");
         }
     }
 

@@ -1,6 +1,8 @@
 package moldau.streams.engine.store;
 
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import moldau.client.common.utils.Bytes;
@@ -37,6 +39,23 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
             inner.seek(from);
         }
         read();
+    }
+
+    /// These entries with changes above them, which come in the same order and are as the database would keep them.
+    KeyValueIterator<Bytes, byte[]> below(Iterator<KeyValue<Bytes, byte[]>> changes) {
+        return new Merged<>(this, new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return changes.hasNext();
+            }
+
+            @Override
+            public KeyValue<Bytes, byte[]> next() {
+                KeyValue<Bytes, byte[]> change = changes.next();
+                return new KeyValue<>(Bytes.wrap(change.key.get().clone()),
+                        change.value == null ? null : values.read(change.value.clone()));
+            }
+        }, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
     }
 
     private void read() {

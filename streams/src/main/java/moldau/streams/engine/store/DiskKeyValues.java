@@ -1,7 +1,5 @@
 package moldau.streams.engine.store;
 
-import java.io.File;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,17 +35,8 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
-        File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        DiskMeters meters = new DiskMeters(context, name, () -> open ? List.of(base) : List.of());
-        base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs(), meters);
-        if (DiskRules.mustBeWiped(context, base)) {
-            base.destroy();
-            base = new DiskBase(name, directory, DiskValues.of(layout, root), context.appConfigs(), meters);
-        }
-        progress.merge(base.position());
-        base.begin();
+        base = DiskSingle.open(context, name, DiskValues.of(layout, root), progress, this::isOpen);
         open = true;
         context.register(root, (BatchingStateRestoreCallback) base::fill);
     }
@@ -71,11 +60,7 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
 
     @Override
     public void putAll(List<KeyValue<Bytes, byte[]>> entries) {
-        List<KeyValue<byte[], byte[]>> all = new ArrayList<>(entries.size());
-        for (KeyValue<Bytes, byte[]> entry : entries) {
-            all.add(new KeyValue<>(entry.key.get(), entry.value));
-        }
-        base.putAll(all);
+        for (KeyValue<Bytes, byte[]> entry : entries) base.put(entry.key.get(), entry.value);
         advance();
     }
 
@@ -135,13 +120,8 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
     }
 
     @Override
-    public void gather() {
-        base.gather();
-    }
-
-    @Override
-    public void apply() {
-        base.apply();
+    public long approximateNumUncommittedBytes() {
+        return base.uncommittedBytes();
     }
 
     @Override

@@ -49,7 +49,7 @@ final class DiskLoad {
 
     /// All of them in order, of each key the last.
     List<KeyValue<byte[], byte[]>> take() {
-        List<KeyValue<byte[], byte[]>> all = sorted();
+        List<KeyValue<byte[], byte[]>> all = sorted(entries);
         List<KeyValue<byte[], byte[]>> last = new ArrayList<>(all.size());
         for (int i = 0; i < all.size(); i++) {
             boolean isLast = i + 1 == all.size() || !Arrays.equals(all.get(i).key, all.get(i + 1).key);
@@ -61,9 +61,10 @@ final class DiskLoad {
 
     /// By the first bytes in which keys differ, as numbers with the place of the entry in their last bits: these are
     /// sorted many times as fast as the keys. What is equal so far is few, and sorted by the whole keys.
-    private List<KeyValue<byte[], byte[]>> sorted() {
-        assert entries.size() <= PLACES : entries.size();
-        int same = same();
+    static List<KeyValue<byte[], byte[]>> sorted(List<KeyValue<byte[], byte[]>> entries) {
+        if (entries.size() < 2) return entries;
+        if (entries.size() > PLACES) return entries.stream().sorted(BY_KEY).toList();
+        int same = same(entries);
         long[] order = new long[entries.size()];
         for (int i = 0; i < order.length; i++) {
             order[i] = (bits(entries.get(i).key, same) & -PLACES | i) ^ Long.MIN_VALUE;
@@ -83,8 +84,7 @@ final class DiskLoad {
     }
 
     /// With how many bytes all keys begin alike.
-    private int same() {
-        if (entries.isEmpty()) return 0;
+    private static int same(List<KeyValue<byte[], byte[]>> entries) {
         byte[] first = entries.getFirst().key;
         int same = first.length;
         for (KeyValue<byte[], byte[]> each : entries) {

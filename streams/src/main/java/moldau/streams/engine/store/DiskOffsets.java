@@ -40,7 +40,7 @@ public final class DiskOffsets {
     }
 
     private static void read(File database, Map<TopicPartition, Long> offsets) {
-        if (!new File(database, "CURRENT").exists()) return;
+        if (!new File(database, DiskFamilies.CURRENT).exists()) return;
         List<ColumnFamilyDescriptor> families = List.of(
                 new ColumnFamilyDescriptor("default".getBytes(StandardCharsets.UTF_8)),
                 new ColumnFamilyDescriptor("offsets".getBytes(StandardCharsets.UTF_8)));

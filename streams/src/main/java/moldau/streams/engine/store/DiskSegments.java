@@ -1,34 +1,52 @@
 package moldau.streams.engine.store;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 
 /// Databases for stretches of time, in `<task>/<store>/<store>.<start ms>`, so that old entries
 /// leave with their files.
-final class DiskSegments {
+///
+/// Each names the offset of the last commit, also if that had nothing for it. A process that ends between two of them
+/// leaves some a commit ahead, and the store goes on from the least offset: the same entries are put once more.
+final class DiskSegments implements Durable {
     private final String name;
     private final long retentionMs;
     private final long segmentMs;
     /// How old entries may be that are shown.
     private final long shownMs;
     private final ConcurrentSkipListMap<Long, DiskBase> segments = new ConcurrentSkipListMap<>();
+    /// Too old by a time that is not committed yet: if the work is done again, it needs them.
+    private final ConcurrentSkipListMap<Long, DiskBase> expired = new ConcurrentSkipListMap<>();
     private final StorePosition progress = new StorePosition();
     private StateStoreContext context;
     private File directory;
     private DiskValues values;
     private volatile long observedMs = -1;
-    private boolean isGathering;
+    private long committedMs = -1;
+    /// Of the last commit, as far as they are known.
+    private Map<TopicPartition, Long> offsets = Map.of();
+    private volatile boolean isOpen;
     private DiskMeters meters;
 
     /// @param showsLast whether entries are shown that are exactly as old as the retention, as
@@ -47,6 +65,8 @@ final class DiskSegments {
         progress.follow(context, name);
         meters = new DiskMeters(context, name, segments::values);
         directory = new File(context.stateDir(), name);
+        isOpen = true;
+        if (context instanceof StoreContext own) own.keeps(this);
         String[] found = directory.list();
         if (found == null) return;
         for (String each : found) {
@@ -54,21 +74,29 @@ final class DiskSegments {
             String start = each.substring(name.length() + 1);
             if (!start.chars().allMatch(Character::isDigit)) continue;
             long id = Long.parseLong(start) / segmentMs;
-            segments.put(id, base(id));
+            DiskBase segment = base(id);
+            // Under another name it stands for one of another interval, and its lack of an offset has all read again.
+            if (each.equals(fileName(id)) && segment.isUnused()) segment.destroy();
+            else segments.put(id, segment);
         }
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
-            for (DiskBase each : segments.values()) each.destroy();
+            // The reason goes last, so that it is found again if the process ends meanwhile.
+            segments.values().stream().sorted(Comparator.comparing(DiskBase::isUncertain)).toList()
+                    .forEach(DiskBase::destroy);
             segments.clear();
         }
         for (DiskBase each : segments.values()) {
             progress.merge(each.position());
-            each.begin();
+            DiskRules.begin(context, each, Map.of());
         }
     }
 
     private DiskBase base(long id) {
-        return new DiskBase(name, new File(directory, name + "." + id * segmentMs), values,
-                context.appConfigs(), meters);
+        return new DiskBase(name, new File(directory, fileName(id)), values, context.appConfigs(), meters);
+    }
+
+    private String fileName(long id) {
+        return name + "." + id * segmentMs;
     }
 
     /// The first time that is not too old.
@@ -76,22 +104,23 @@ final class DiskSegments {
         return observedMs - shownMs;
     }
 
-    /// Moves the store's time on, and deletes databases that nobody may read any more.
+    /// Moves the store's time on, and gives up databases that nobody may read any more.
     ///
     /// @return the database for entries of this time; null if they are too old
     DiskBase at(long time) {
         if (time > observedMs) observedMs = time;
         long oldest = Math.floorDiv(observedMs - retentionMs, segmentMs);
         while (!segments.isEmpty() && segments.firstKey() < oldest) {
-            segments.pollFirstEntry().getValue().destroy();
+            expired.put(segments.firstKey(), segments.firstEntry().getValue());
+            segments.pollFirstEntry();
+            if (!DiskRules.hasCommits(context)) deleteExpired();
         }
         long id = Math.floorDiv(time, segmentMs);
         if (id < oldest) return null;
         DiskBase segment = segments.get(id);
         if (segment == null) {
             segment = base(id);
-            segment.begin();
-            if (isGathering) segment.gather();
+            DiskRules.begin(context, segment, offsets);
             segments.put(id, segment);
         }
         return segment;
@@ -116,22 +145,85 @@ final class DiskSegments {
         return new Chained<>(parts);
     }
 
-    void gather() {
-        isGathering = true;
-        for (DiskBase each : segments.values()) each.gather();
-    }
-
-    void apply() {
-        isGathering = false;
-        for (DiskBase each : segments.values()) each.apply();
-    }
-
     void flush() {
         for (DiskBase each : segments.values()) each.flush();
     }
 
-    void commit(Map<TopicPartition, Long> changelogOffsets) {
-        for (DiskBase each : segments.values()) each.commit(changelogOffsets, position());
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        Position position = position();
+        for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
+        if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
+        committedMs = observedMs;
+        deleteExpired();
+    }
+
+    private void deleteExpired() {
+        while (!expired.isEmpty()) expired.pollFirstEntry().getValue().destroy();
+    }
+
+    @Override
+    public void restored(Map<TopicPartition, Long> changelogOffsets) {
+        commit(changelogOffsets);
+    }
+
+    @Override
+    public void discard() {
+        segments.putAll(expired);
+        expired.clear();
+        observedMs = committedMs;
+        for (DiskBase each : segments.values()) each.discard();
+    }
+
+    /// By their stretch of time, with those that are about to go.
+    private Map<Long, DiskBase> all() {
+        Map<Long, DiskBase> all = new TreeMap<>(segments);
+        all.putAll(expired);
+        return all;
+    }
+
+    @Override
+    public long uncommittedBytes() {
+        long bytes = 0;
+        for (DiskBase each : segments.values()) bytes += each.uncommittedBytes();
+        for (DiskBase each : expired.values()) bytes += each.uncommittedBytes();
+        return bytes;
+    }
+
+    @Override
+    public boolean hasOnlyCommitted() {
+        return all().values().stream().allMatch(DiskBase::hasOnlyCommitted);
+    }
+
+    @Override
+    public Path directory() {
+        return directory.toPath();
+    }
+
+    /// Commits go on meanwhile. A database that is made after the last look has only what came after the first
+    /// offset of the snapshot, and one that is deleted meanwhile only what has expired.
+    @Override
+    public void snapshot(Path to) {
+        try {
+            Files.createDirectories(to);
+        } catch (IOException failed) {
+            throw new ProcessorStateException("Could not make a snapshot of store " + name + ": " + failed, failed);
+        }
+        Set<Long> seen = new HashSet<>();
+        boolean hasFoundMore;
+        do {
+            hasFoundMore = false;
+            for (Map.Entry<Long, DiskBase> each : all().entrySet()) {
+                if (!seen.add(each.getKey())) continue;
+                hasFoundMore = true;
+                try {
+                    each.getValue().snapshot(to.resolve(fileName(each.getKey())));
+                } catch (InvalidStateStoreException closed) {
+                    if (!isOpen) throw closed;
+                }
+            }
+        } while (hasFoundMore);
+        if (!isOpen) throw new InvalidStateStoreException("Store " + name + " is currently closed");
     }
 
     /// The largest offset that all know; null if there is no database.
@@ -146,13 +238,18 @@ final class DiskSegments {
     }
 
     void close() {
-        for (DiskBase each : segments.values()) each.close();
-        segments.clear();
+        end(DiskBase::close);
     }
 
     void abandon() {
-        for (DiskBase each : segments.values()) each.abandon();
+        end(DiskBase::abandon);
+    }
+
+    private void end(Consumer<DiskBase> how) {
+        isOpen = false;
+        all().values().forEach(how);
         segments.clear();
+        expired.clear();
     }
 
     StorePosition progress() {

@@ -193,13 +193,8 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     }
 
     @Override
-    public void gather() {
-        segments.gather();
-    }
-
-    @Override
-    public void apply() {
-        segments.apply();
+    public long approximateNumUncommittedBytes() {
+        return segments.uncommittedBytes();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package moldau.streams.engine.store;
 
-import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -51,17 +50,8 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
         this.context = context instanceof StoreContext own ? own : null;
-        File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        DiskMeters meters = new DiskMeters(context, name, () -> open ? List.of(base) : List.of());
-        base = new DiskBase(name, directory, DiskValues.unchanged(ValueLayout.PLAIN), context.appConfigs(), meters);
-        if (DiskRules.mustBeWiped(context, base)) {
-            base.destroy();
-            base = new DiskBase(name, directory, DiskValues.unchanged(ValueLayout.PLAIN), context.appConfigs(), meters);
-        }
-        progress.merge(base.position());
-        base.begin();
+        base = DiskSingle.open(context, name, DiskValues.unchanged(ValueLayout.PLAIN), progress, this::isOpen);
         findSegments();
         open = true;
         context.register(root, (RestoresRecords) (key, value, timestampMs, _) ->
@@ -71,7 +61,7 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
     /// Jumps from each stretch of time to the next one that has a row.
     private void findSegments() {
         for (long from = 0; ; ) {
-            try (DiskEntries entries = base.range(key(from, new byte[0]), null, false)) {
+            try (KeyValueIterator<Bytes, byte[]> entries = base.range(key(from, new byte[0]), null, false)) {
                 if (!entries.hasNext()) return;
                 long segment = Longs.at(entries.peekNextKey().get(), 0);
                 if (segment == LATEST) return;
@@ -299,6 +289,11 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
     @Override
     public long approximateNumEntries() {
         return base.count();
+    }
+
+    @Override
+    public long approximateNumUncommittedBytes() {
+        return base.uncommittedBytes();
     }
 
     @Override

@@ -185,13 +185,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     }
 
     @Override
-    public void gather() {
-        segments.gather();
-    }
-
-    @Override
-    public void apply() {
-        segments.apply();
+    public long approximateNumUncommittedBytes() {
+        return segments.uncommittedBytes();
     }
 
     @Override

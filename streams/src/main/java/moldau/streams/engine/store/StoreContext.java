@@ -50,6 +50,15 @@ public interface StoreContext extends StateStoreContext {
     /// Has a store's position moved by the records that restore it, where they say it.
     default void restoresPosition(String store, StorePosition position) {}
 
+    /// Has the task commit the files of the store that is being opened. No layer above them can keep it from that.
+    default void keeps(Durable files) {}
+
+    /// What the changes of one database may take while they wait, if no commit can be made in time; 0 if nobody
+    /// commits, so that they cannot wait.
+    default long waitingBytesMax() {
+        return 0;
+    }
+
     /// Counts an entry that came too late for its window.
     void expired(String store);
 }

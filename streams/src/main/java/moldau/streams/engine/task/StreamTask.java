@@ -15,6 +15,7 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.metrics.TaskMeters;
+import moldau.streams.engine.store.Durable;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
@@ -287,12 +288,35 @@ public final class StreamTask {
         commitWanted = false;
     }
 
-    /// Tells the last offset written to each changelog.
+    /// Tells that the changelogs have all changes so far for good, and their last offsets. The stores on disk write
+    /// both, each in one step.
     public void logged(Map<TopicPartition, Long> offsets) {
         stores.logged(offsets);
+        stores.persist();
     }
 
-    /// Makes the stores durable, as far as their changelogs are known to be written.
+    /// What changes that wait for a commit may take of the heap, in all tasks of an instance together.
+    public static long uncommittedBytesMax(StreamsConfig config) {
+        long asked = config.settings().get(StreamsSettings.STATESTORE_UNCOMMITTED_MAX_BYTES);
+        return asked < 0 ? Long.MAX_VALUE : Math.min(asked, Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    /// What changes of its stores on disk take of the heap until they are [#logged].
+    public long uncommittedBytes() {
+        return stores.uncommittedBytes();
+    }
+
+    /// Whether the disk has nothing of work that was not committed, so that it is of use if that work is lost.
+    public boolean hasOnlyCommitted() {
+        return stores.haveOnlyCommitted();
+    }
+
+    /// Of the library's stores on disk, by store.
+    public Map<String, Durable> files() {
+        return stores.files();
+    }
+
+    /// Makes all stores durable as far as they are [#logged]: also those of the program, to which it may be dear.
     public void checkpoint() {
         stores.commit();
     }
@@ -320,16 +344,23 @@ public final class StreamTask {
     public void rest() {
         deactivate();
         stores.forget();
+        stores.discard();
     }
 
     /// Closes processors and stores.
     ///
-    /// @param clean false if work was lost: then nothing more is written, and what is on disk is
-    ///     not trusted under exactly-once
+    /// @param clean false if work was lost: then nothing more is written
     public void close(boolean clean) {
         Cleanup cleanup = new Cleanup();
         cleanup.run(this::deactivate);
-        if (clean && !cleanup.hasFailed()) cleanup.run(stores::commit);
+        if (clean && !cleanup.hasFailed()) {
+            cleanup.run(() -> {
+                // What processors changed as they closed comes back from the changelog, if it ever gets there.
+                stores.release();
+                stores.discard();
+                stores.commit();
+            });
+        }
         cleanup.run(() -> stores.close(clean && !cleanup.hasFailed()));
         meters.close();
         cleanup.rethrow();

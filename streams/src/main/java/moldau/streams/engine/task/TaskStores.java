@@ -18,11 +18,13 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.Durable;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StorePosition;
+import moldau.streams.engine.store.Trees;
 import moldau.streams.engine.store.ValueLayout;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
@@ -41,6 +43,7 @@ import moldau.streams.state.StoreBuilder;
 final class TaskStores implements StoreContext {
     /// Kafka's switch that has changelogs carry positions, so that restored stores and copies know how fresh they are.
     private static final String LOGS_POSITIONS = "__iq.consistency.offset.vector.enabled__";
+    private static final long WAITING_BYTES_MIN = 4 << 20;
 
     private final StreamTask task;
     private final SubTopology sub;
@@ -53,6 +56,10 @@ final class TaskStores implements StoreContext {
     private final Map<String, StateStore> stores = new LinkedHashMap<>();
     private final Map<String, Restoring> restoring = new HashMap<>();
     private final Map<TopicPartition, Long> logged = new HashMap<>();
+    /// Of the library's stores on disk, by store.
+    private final Map<String, Durable> files = new LinkedHashMap<>();
+    /// The name of the store that is being opened.
+    private String opening;
 
     private record Restoring(ValueLayout layout, StateRestoreCallback restore, CommitCallback commit) {}
 
@@ -75,8 +82,59 @@ final class TaskStores implements StoreContext {
             StateStore store = builder.build();
             stores.put(store.name(), store);
             task.meters.addStore(store.name(), builder instanceof StoreBuild<?> own ? own.metricsScope() : null);
+            opening = store.name();
             store.init(this, store);
         }
+    }
+
+    @Override
+    public void keeps(Durable durable) {
+        files.put(opening, durable);
+    }
+
+    /// Twice what makes a thread commit, which it can between two records only.
+    @Override
+    public long waitingBytesMax() {
+        return Math.clamp(StreamTask.uncommittedBytesMax(around.config()), WAITING_BYTES_MIN, Long.MAX_VALUE / 2) * 2;
+    }
+
+    Map<String, Durable> files() {
+        return Collections.unmodifiableMap(files);
+    }
+
+    long uncommittedBytes() {
+        long bytes = 0;
+        for (Durable each : files.values()) bytes += each.uncommittedBytes();
+        return bytes;
+    }
+
+    /// Whether nothing is on disk but what was committed. Of a store that the program brings nobody knows.
+    boolean haveOnlyCommitted() {
+        return files.values().stream().allMatch(Durable::hasOnlyCommitted) && stores.values().stream()
+                .allMatch(each -> !each.persistent() || each.managesOffsets() && files.containsKey(each.name()));
+    }
+
+    /// Writes the changes that wait, with the offsets that the changelogs are known to have reached.
+    void persist() {
+        files.forEach((name, durable) -> durable.commit(offsets(name)));
+    }
+
+    /// Drops changes since the last commit where a changelog says whether they count.
+    void discard() {
+        files.forEach((name, durable) -> {
+            if (sub.changelogs().containsKey(name)) durable.discard();
+        });
+    }
+
+    /// Empty if the store has no changelog, or it is not known how far it has it.
+    private Map<TopicPartition, Long> offsets(String store) {
+        SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
+        if (changelog == null) return Map.of();
+        TopicPartition partition = new TopicPartition(changelog.name(), task.id().partition());
+        Long offset = logged.get(partition);
+        // A store that begins a database has to tell it where the others are.
+        if (offset == null && files.containsKey(store)) offset = stores.get(store).committedOffset(partition);
+        return offset == null ? Map.of() : Map.of(partition, offset);
     }
 
     StateStore get(String name) {
@@ -151,6 +209,7 @@ final class TaskStores implements StoreContext {
         if (!records.isEmpty()) {
             ConsumerRecord<byte[], byte[]> last = records.getLast();
             logged.put(new TopicPartition(last.topic(), last.partition()), last.offset());
+            if (files.containsKey(name)) files.get(name).restored(offsets(name));
         }
     }
 
@@ -181,14 +240,6 @@ final class TaskStores implements StoreContext {
     void commit() {
         for (StateStore store : stores.values()) {
             if (!store.isOpen()) continue;
-            SubTopology.ChangelogTopic changelog = sub.changelogs().get(store.name());
-            Map<TopicPartition, Long> offsets = Map.of();
-            if (changelog != null) {
-                TopicPartition partition =
-                        new TopicPartition(changelog.name(), task.id().partition());
-                Long offset = logged.get(partition);
-                if (offset != null) offsets = Map.of(partition, offset);
-            }
             Restoring registered = restoring.get(store.name());
             if (registered != null && registered.commit != null) {
                 try {
@@ -198,9 +249,10 @@ final class TaskStores implements StoreContext {
                             "Store " + store.name() + " could not get ready for a commit.", failed);
                 }
             }
-            Map<TopicPartition, Long> known = offsets;
+            Map<TopicPartition, Long> known = offsets(store.name());
             task.meters.store(store.name()).time("flush", () -> store.commit(known));
         }
+        persist();
     }
 
     /// @param clean whether all that the stores have is committed
@@ -214,16 +266,10 @@ final class TaskStores implements StoreContext {
 
     /// Deletes what the stores have on disk.
     void wipe() {
-        delete(directory);
-    }
-
-    private static void delete(File file) {
-        File[] inside = file.listFiles();
-        if (inside != null) {
-            for (File each : inside) delete(each);
-        }
-        if (!file.delete() && file.exists()) {
-            throw new ProcessorStateException(file + " could not be deleted.");
+        try {
+            Trees.deleteAtOnce(directory.toPath());
+        } catch (IOException failed) {
+            throw new ProcessorStateException(directory + " could not be deleted: " + failed, failed);
         }
     }
 

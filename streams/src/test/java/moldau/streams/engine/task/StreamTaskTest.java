@@ -210,14 +210,19 @@ class StreamTaskTest {
     }
 
     @Test
-    void exactlyOnceTrustsNothingThatWasAbandoned() {
-        written(new Bench(directory)).close(false);
+    void whatIsAbandonedLeavesTheLastCommit() {
+        Bench bench = new Bench(directory);
+        StreamTask task = written(bench);
+        bench.add(task, "a", "2", 2);
+        processAll(task, 0);
+        task.close(false);
 
         StreamTask again = new Bench(directory)
                 .with(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2)
                 .task(remember(true));
-        assertEquals(-1, again.changelogs().getFirst().lastOffset());
-        assertNull(remembered(again, "1"));
+        assertEquals(5, again.changelogs().getFirst().lastOffset());
+        assertEquals("1", remembered(again, "1"));
+        assertNull(remembered(again, "2"));
         again.closeAndWipe();
         assertFalse(new File(directory, "0_0").exists());
     }

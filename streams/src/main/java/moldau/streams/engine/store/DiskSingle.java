@@ -1,0 +1,63 @@
+package moldau.streams.engine.store;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import moldau.client.TopicPartition;
+import moldau.streams.processor.StateStoreContext;
+
+/// The files of a store that has one database, in `<task>/rocksdb/<store>`.
+record DiskSingle(DiskBase base, Path directory, StorePosition progress) implements Durable {
+    /// @param isOpen whether the store that has the database is
+    static DiskBase open(StateStoreContext context, String name, DiskValues values, StorePosition progress,
+            BooleanSupplier isOpen) {
+        progress.follow(context, name);
+        File directory = new File(new File(context.stateDir(), "rocksdb"), name);
+        AtomicReference<DiskBase> shown = new AtomicReference<>();
+        DiskMeters meters =
+                new DiskMeters(context, name, () -> isOpen.getAsBoolean() ? List.of(shown.get()) : List.of());
+        DiskBase base = new DiskBase(name, directory, values, context.appConfigs(), meters);
+        if (DiskRules.mustBeWiped(context, base)) {
+            base.destroy();
+            base = new DiskBase(name, directory, values, context.appConfigs(), meters);
+        }
+        shown.set(base);
+        progress.merge(base.position());
+        DiskRules.begin(context, base, Map.of());
+        if (context instanceof StoreContext own) own.keeps(new DiskSingle(base, directory.toPath(), progress));
+        return base;
+    }
+
+    @Override
+    public long uncommittedBytes() {
+        return base.uncommittedBytes();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        base.commit(changelogOffsets, progress.position());
+    }
+
+    @Override
+    public void restored(Map<TopicPartition, Long> changelogOffsets) {
+        if (!base.isLoading()) commit(changelogOffsets);
+    }
+
+    @Override
+    public void discard() {
+        base.discard();
+    }
+
+    @Override
+    public boolean hasOnlyCommitted() {
+        return base.hasOnlyCommitted();
+    }
+
+    @Override
+    public void snapshot(Path to) {
+        base.snapshot(to);
+    }
+}
