@@ -63,6 +63,11 @@ public interface Network {
             return true;
         }
 
+        /// How long one that was just not admitted is left open and unserved, so that its client comes again later.
+        default long lingerNanos(Endpoint peer) {
+            return 0;
+        }
+
         /// A connection that was admitted ended before it was given to anybody. On any loop.
         default void lost(Endpoint peer) {}
 

@@ -26,6 +26,7 @@ import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
+import moldau.broker.connection.Bill;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.controller.DirectoryReports;
@@ -210,9 +211,9 @@ final class BrokerLoop {
     }
 
     /// Gives clients something to talk to: `table` needs all loops, so it comes last.
-    void answer(Map<Api, Handler> table, Admission admission) {
+    void answer(Map<Api, Handler> table, Admission admission, Bill.Source bills) {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
-                admission, front.apply(new Dispatch(table, shard)), Refusals::log);
+                admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
     }
 
     Loop loop() {

@@ -35,6 +35,8 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
+import moldau.broker.quota.ClientQuotas;
+import moldau.broker.quota.HostRates;
 import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.broker.storage.DataDirectories;
@@ -73,6 +75,7 @@ final class BrokerSide {
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients = new ClientFigures();
     private final Admission admission;
+    private final HostRates hostRates;
 
     /// What the node has to know of the directories.
     interface Failures {
@@ -89,7 +92,7 @@ final class BrokerSide {
     /// @param front what stands between connections and the handlers of a loop
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
-            LongSupplier brokerEpoch, UnaryOperator<Apis> front) {}
+            LongSupplier brokerEpoch, UnaryOperator<Apis> front, ClientQuotas quotas) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -127,11 +130,12 @@ final class BrokerSide {
             locals.add(loop.local());
         }
         this.admission = admission();
+        this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
         for (BrokerLoop each : loops) {
             each.answer(BrokerApis.table(new BrokerApis.Parts(
                     node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                     needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients)), admission);
+                    world.random(), dirs, opener.places(), markers, clients)), admission, needs.quotas());
         }
     }
 
@@ -196,7 +200,7 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients);
+        return new BrokerVitals(loops, dirs, clients, List.of(admission::tell, hostRates::tell, throttles::tell));
     }
 
     DataDirectories dirs() {
@@ -214,7 +218,7 @@ final class BrokerSide {
 
     /// Who is behind the listeners for clients and brokers.
     NodeListeners.Backend backend() {
-        return new NodeListeners.Backend(false, admission,
+        return new NodeListeners.Backend(false, admission, hostRates,
                 loops.stream().map(BrokerLoop::loop).toArray(Loop[]::new),
                 loops.stream().map(BrokerLoop::connections).toArray(ClientConnections[]::new));
     }

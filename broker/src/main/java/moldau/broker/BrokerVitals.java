@@ -2,6 +2,7 @@ package moldau.broker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.LogDir;
 import moldau.base.metrics.Metric;
@@ -15,7 +16,10 @@ import moldau.broker.partition.Shard;
 import moldau.broker.storage.DataDirectories;
 
 /// What the broker side of a node tells of itself: its loops are asked all at once. Blocks.
-record BrokerVitals(List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients) {
+///
+/// @param shared tell what belongs to no loop
+record BrokerVitals(
+        List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the directory failed");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount", "Directories that failed");
     private static final Metric CORDONED = directory(
@@ -38,6 +42,7 @@ record BrokerVitals(List<BrokerLoop> loops, DataDirectories dirs, ClientFigures 
             of.meters().tell(to);
         }
         tellDirectories(to);
+        for (Consumer<Readings> each : shared) each.accept(to);
         clients.tell(to, loops.getFirst().shard().clock().nowNanos());
         PartitionFigures.tellNone(to);
         for (Asked<OfLoop> each : asked) {

@@ -23,6 +23,7 @@ import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.ControllerEnrolment;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.quota.ClientQuotas;
 import moldau.replication.raft.ReplicaKey;
 import moldau.wire.Uuid;
 import moldau.wire.message.Api;
@@ -43,7 +44,7 @@ final class ControllerSide {
     /// @param controller the one of this process
     /// @param active wherever it is
     record Needs(ReplicaKey self, String clusterId, MetadataLog log, LocalChannel controller,
-            ControllerChannel active, ClusterFeed feed, FeatureTable features) {}
+            ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas) {}
 
     ControllerSide(World world, NodeSettings node, Needs needs) {
         this.world = world;
@@ -60,7 +61,7 @@ final class ControllerSide {
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();
         admission = new Admission(world.clock(), connectionsMax, () -> configs.connections(needs.feed().image()),
                 new HostLimits(world, loop), null);
-        connections = new ClientConnections(loop, world.clock(), Limits.of(settings), admission,
+        connections = new ClientConnections(loop, world.clock(), Limits.of(settings), admission, needs.quotas(),
                 new Dispatch(table, null), Refusals::log);
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
@@ -73,7 +74,7 @@ final class ControllerSide {
     /// @throws moldau.base.fault.NetworkFault if an address cannot be had
     void open(NodeListeners listeners) {
         var backend = new NodeListeners.Backend(
-                true, admission, new Loop[] {loop}, new ClientConnections[] {connections});
+                true, admission, null, new Loop[] {loop}, new ClientConnections[] {connections});
         for (Listener each : node.controllerListeners()) listeners.open(each.name(), each.at(), backend);
     }
 

@@ -10,6 +10,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.config.Voter;
+import moldau.broker.connection.Asker;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.LeaderChannel;
 import moldau.broker.controller.LocalChannel;
@@ -44,7 +45,7 @@ final class Elsewhere {
                 settings.get(QuorumSettings.CONTROLLER_QUORUM_FETCH_MAX_BYTES),
                 settings.get(QuorumSettings.CONTROLLER_QUORUM_FETCH_SNAPSHOT_MAX_BYTES)));
         voterRequests = new VoterRequests(log, clusterId, electing);
-        var way = new Link.Way(network, loop, world.clock(), "broker-" + node.nodeId(),
+        var way = new Link.Way(network, loop, world.clock(), Asker.NODE + node.nodeId(),
                 Math.min(settings.get(QuorumSettings.CONTROLLER_SOCKET_TIMEOUT_MS),
                         settings.get(BrokerSettings.REQUEST_TIMEOUT_MS)));
         controller = new LeaderChannel(way, here, () -> log.leaderId() == node.nodeId()

@@ -9,6 +9,7 @@ import moldau.broker.controller.ActiveController;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.QuorumView;
+import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
@@ -32,6 +33,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final LocalChannel channel;
     private final FeatureTable features;
     private final Elsewhere elsewhere;
+    private final Vettings vettings;
     private final Consumer<ClusterImage> authentications;
     private MetadataLog log;
     private Controller controller;
@@ -51,7 +53,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     ///     is up to date
     MetadataSide(
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
-            LocalChannel channel, FeatureTable features, Elsewhere elsewhere,
+            LocalChannel channel, FeatureTable features, Elsewhere elsewhere, Vettings vettings,
             Consumer<ClusterImage> authentications) {
         this.world = world;
         this.loop = world.loops().controller();
@@ -61,6 +63,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         this.channel = channel;
         this.features = features;
         this.elsewhere = elsewhere;
+        this.vettings = vettings;
         this.heardNanos = world.clock().nowNanos();
         this.authentications = authentications;
     }
@@ -132,7 +135,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         // All that earlier leaders committed is in the image, and more is not in the log.
         var runtime = new Runtime<MetadataRecord>(controller, log, Integer.MAX_VALUE);
         active = new ActiveController(loop, world.clock(), controller, runtime,
-                new QuorumView(log, world.clock()), elsewhere.voterRequests(), log::endOffset);
+                new QuorumView(log, world.clock()), elsewhere.voterRequests(), vettings, log::endOffset);
         active.start();
         channel.active(active);
         elsewhere.leaderMoved();

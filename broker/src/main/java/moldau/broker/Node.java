@@ -26,7 +26,9 @@ import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
+import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.quota.ClientQuotas;
 import moldau.broker.security.Guards;
 import moldau.broker.storage.DataDirectory;
 import moldau.replication.raft.VoterSet;
@@ -63,6 +65,7 @@ public final class Node {
     private final Elsewhere elsewhere;
     private final NodeListeners listeners;
     private final Guards guards;
+    private final ClientQuotas quotas;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> broken = new CompletableFuture<>();
 
@@ -80,6 +83,7 @@ public final class Node {
         this.home = home;
         this.loop = world.loops().controller();
         this.guards = guards;
+        this.quotas = new ClientQuotas(world.clock(), settings.settings());
         this.listeners = new NodeListeners(guards, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
@@ -96,7 +100,7 @@ public final class Node {
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
-                elsewhere, this::heard);
+                elsewhere, new Vettings(quotas), this::heard);
         this.controller = settings.isController() ? newController(features) : null;
     }
 
@@ -112,7 +116,7 @@ public final class Node {
     private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
-                        this::brokerEpoch, front),
+                        this::brokerEpoch, front, quotas),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -131,7 +135,7 @@ public final class Node {
     private ControllerSide newController(FeatureTable features) {
         return new ControllerSide(world, settings, new ControllerSide.Needs(
                 home.replica(settings), home.clusterId(), metadataLog, channel,
-                elsewhere.controller(), feed, features));
+                elsewhere.controller(), feed, features, quotas));
     }
 
     /// Starts a node and waits until clients can use it.
@@ -295,6 +299,7 @@ public final class Node {
     /// What the cluster knows from now on. On the controller's loop.
     private void heard(ClusterImage image) {
         guards.authentications().image(image);
+        quotas.image(image);
         if (listenerChanges != null && ready.state() == Future.State.SUCCESS) listenerChanges.look(image);
     }
 
@@ -341,7 +346,7 @@ public final class Node {
 
     /// What this node counts, and how it fares.
     public Vitals vitals() {
-        return new Vitals(loop, broker == null ? null : broker.vitals(), controller, new NodeCentre(
+        return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()));
     }
 

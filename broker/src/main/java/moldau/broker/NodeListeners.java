@@ -11,6 +11,7 @@ import moldau.base.Network;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.connection.ClientConnections;
+import moldau.broker.quota.HostRates;
 import moldau.broker.security.Guards;
 
 /// The listeners of this node. Opened and closed on the controller's loop or before it turns, read on any thread.
@@ -29,8 +30,10 @@ final class NodeListeners {
     /// Who is behind a listener.
     ///
     /// @param admission decides who may come in
+    /// @param rates of single addresses; null at a controller, which other nodes must be able to reach
     /// @param connections by [Loop#index] of `loops`
-    record Backend(boolean isController, Admission admission, Loop[] loops, ClientConnections[] connections) {
+    record Backend(
+            boolean isController, Admission admission, HostRates rates, Loop[] loops, ClientConnections[] connections) {
         Network.Connection.Events welcome(BoundListener listener, Endpoint peer) {
             for (int i = 0; i < loops.length; i++) {
                 if (loops[i].isCurrent()) return connections[i].welcome(listener, peer);
@@ -54,10 +57,16 @@ final class NodeListeners {
     }
 
     /// Decides on who comes by one listener.
-    private record Acceptor(String name, Backend backend,
-            AtomicReference<BoundListener> listener) implements Network.Accept {
+    private static final class Acceptor implements Network.Accept {
+        private final String name;
+        private final Backend backend;
+        private final AtomicReference<BoundListener> listener = new AtomicReference<>();
+        /// Of the newcomer that was asked about last.
+        private long lingerNanos;
+
         Acceptor(String name, Backend backend) {
-            this(name, backend, new AtomicReference<>());
+            this.name = name;
+            this.backend = backend;
         }
 
         @Override
@@ -67,7 +76,13 @@ final class NodeListeners {
 
         @Override
         public boolean admits(Endpoint peer) {
-            return backend.admission.enters(name, peer);
+            lingerNanos = backend.rates == null ? 0 : backend.rates.refusalNanos(name, peer.host());
+            return lingerNanos == 0 && backend.admission.enters(name, peer);
+        }
+
+        @Override
+        public long lingerNanos(Endpoint peer) {
+            return lingerNanos;
         }
 
         @Override

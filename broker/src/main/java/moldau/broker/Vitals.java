@@ -13,6 +13,7 @@ import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.metrics.ClusterFigures;
 import moldau.broker.metrics.QuorumFigures;
+import moldau.broker.quota.ClientQuotas;
 import moldau.state.cluster.ClusterImage;
 
 /// What a node counts and how it fares, for whoever asks from outside. Everything here blocks its caller, and
@@ -31,6 +32,7 @@ public final class Vitals {
     private final Loop loop;
     private final BrokerVitals broker;
     private final ControllerSide controller;
+    private final ClientQuotas quotas;
     private final Centre centre;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
@@ -61,10 +63,11 @@ public final class Vitals {
 
     /// @param broker null without that role
     /// @param controller null without that role
-    Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, Centre centre) {
+    Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, Centre centre) {
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
+        this.quotas = quotas;
         this.centre = centre;
     }
 
@@ -98,6 +101,7 @@ public final class Vitals {
         var asked = ask(() -> new Central(centre.quorum(), centre.image(), centre.standing(),
                 controller == null ? null : controller.connections()));
         if (broker != null) broker.tell(to);
+        quotas.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);

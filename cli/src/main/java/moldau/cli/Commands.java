@@ -17,6 +17,7 @@ import moldau.cli.migrate.MigrateCommand;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
+import moldau.cli.quota.QuotaCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerRenew;
 import moldau.cli.server.ServerStart;
@@ -52,6 +53,7 @@ final class Commands {
             "stream ls describe topology reset",
             "txn ls describe abort",
             "acl ls grant revoke explain",
+            "quota ls set rm explain",
             "cluster up status kill stop start down",
             "quorum status join leave",
             "broker ls drain",
@@ -91,6 +93,7 @@ final class Commands {
 
             moldau acl ls             who may do what, on a node with an authorizer
             moldau acl grant|revoke|explain alice read topic orders
+            moldau quota ls           who may use how much; set|rm|explain user alice --produce 10MB
 
             moldau cluster up         -n nodes, on this machine, in ./moldau-cluster
             moldau cluster status     of any cluster; --watch
@@ -149,6 +152,7 @@ final class Commands {
             case "user" -> UserCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "acl" -> AclCommand.run(terminal, rest);
+            case "quota" -> QuotaCommand.run(terminal, rest);
             case "quorum" -> QuorumCommand.run(terminal, rest);
             case "cluster" -> ClusterCommand.run(terminal, rest);
             case "demo" -> DemoCommand.run(terminal, rest);

@@ -111,8 +111,9 @@ public final class Admin implements AutoCloseable {
                 .withTopics(List.of(topic))
                 .withTimeoutMs((int) links.timeoutMs())
                 .withValidateOnly(validateOnly);
-        var result = links.askAny(request, CreateTopicsResponse.class).topics().getFirst();
-        Refused.check(result.errorCode(), "topic " + topic.name(), result.errorMessage());
+        var answer = links.askAny(request, CreateTopicsResponse.class);
+        var result = answer.topics().getFirst();
+        Refused.check(result.errorCode(), "topic " + topic.name(), result.errorMessage(), answer.throttleTimeMs());
         return result;
     }
 
@@ -121,8 +122,9 @@ public final class Admin implements AutoCloseable {
                 .withTopics(List.of(DeleteTopicsRequest.Topic.DEFAULT.withName(name)))
                 .withTopicNames(List.of(name))
                 .withTimeoutMs((int) links.timeoutMs());
-        var result = links.askAny(request, DeleteTopicsResponse.class).responses().getFirst();
-        Refused.check(result.errorCode(), "topic " + name, result.errorMessage());
+        var answer = links.askAny(request, DeleteTopicsResponse.class);
+        var result = answer.responses().getFirst();
+        Refused.check(result.errorCode(), "topic " + name, result.errorMessage(), answer.throttleTimeMs());
     }
 
     /// Makes the topic have `count` partitions in all.
@@ -141,8 +143,9 @@ public final class Admin implements AutoCloseable {
                         : assignments.stream().map(CreatePartitionsRequest.Assignment::new).toList());
         var request = CreatePartitionsRequest.DEFAULT
                 .withTopics(List.of(row)).withTimeoutMs((int) links.timeoutMs()).withValidateOnly(validateOnly);
-        var result = links.askAny(request, CreatePartitionsResponse.class).results().getFirst();
-        Refused.check(result.errorCode(), "topic " + topic, result.errorMessage());
+        var answer = links.askAny(request, CreatePartitionsResponse.class);
+        var result = answer.results().getFirst();
+        Refused.check(result.errorCode(), "topic " + topic, result.errorMessage(), answer.throttleTimeMs());
     }
 
     /// Names, partitions, leaders of all topics, in order of names, internal ones included.

@@ -4,6 +4,8 @@ package moldau.schema;
 final class Values {
     /// Such fields of responses are counted by their value.
     private static final String ERROR_CODE = "errorCode";
+    /// The writer remembers where such a field is, for it is known last.
+    private static final String THROTTLE_TIME = "throttleTimeMs";
 
     private Values() {}
 
@@ -158,8 +160,9 @@ final class Values {
             case Type.Primitive _, Type.Alias _ -> {
                 Type.Primitive type = field.type().primitive();
                 boolean isError = type == Type.Primitive.INT16 && field.name().equals(ERROR_CODE);
-                yield "out." + (isError ? ERROR_CODE : type.text) + "(" + value + (type.bytes > 0 ? "" : ", " + encoding)
-                        + ");";
+                boolean isThrottle = type == Type.Primitive.INT32 && field.name().equals(THROTTLE_TIME);
+                yield "out." + (isError || isThrottle ? field.name() : type.text) + "(" + value
+                        + (type.bytes > 0 ? "" : ", " + encoding) + ");";
             }
         };
     }

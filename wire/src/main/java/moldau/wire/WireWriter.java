@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-
 import moldau.base.Disk;
-import moldau.base.Network;
 
 /// Writes Kafka's primitive types into one growing buffer.
 ///
@@ -60,6 +58,8 @@ public final class WireWriter {
     private long splicedBytes;
     /// How often each error code was written, by the code and one more; null if nobody wants to know.
     private long[] errors;
+    /// Where in `own` the time of throttling was written; -1 if it was not.
+    private int throttleAt = -1;
 
     public WireWriter() {
         this(Source.HEAP);
@@ -85,6 +85,7 @@ public final class WireWriter {
         Arrays.fill(spliced, 0, cuts, null);
         cuts = 0;
         splicedBytes = 0;
+        throttleAt = -1;
     }
 
     /// Bytes written since [#begin], spliced ones included.
@@ -134,6 +135,23 @@ public final class WireWriter {
     public void countErrors(long[] byCode) {
         assert byCode == null || byCode.length == ERRORS : byCode.length;
         errors = byCode;
+    }
+
+    /// A response's time of throttling: an `int32` that can be read and changed until the pieces are taken, since it
+    /// depends on the size of the whole.
+    public void throttleTimeMs(int ms) {
+        throttleAt = room(4).position();
+        own.putInt(ms);
+    }
+
+    /// The time of throttling that was written; 0 if none was.
+    public int writtenThrottleTimeMs() {
+        return throttleAt < 0 ? 0 : own.getInt(throttleAt);
+    }
+
+    /// Puts another time of throttling in the place of the one written. A message without the field stays as it is.
+    public void correctThrottleTimeMs(int ms) {
+        if (throttleAt >= 0) own.putInt(throttleAt, ms);
     }
 
     public void uint16(int value) {

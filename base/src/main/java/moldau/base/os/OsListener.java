@@ -5,6 +5,8 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -14,6 +16,8 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
     private static final int ACCEPTS_PER_TURN = 64;
     /// Out of file descriptors or memory: try again after this long.
     private static final long PAUSE_NANOS = 100_000_000;
+    /// Each holds a file descriptor; further ones are closed at once.
+    private static final int LINGERING_MAX = 64;
 
     private final ServerSocketChannel channel;
     private final Endpoint endpoint;
@@ -21,6 +25,7 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
     private final Network.SocketBuffers buffers;
     private final Network.Accept accept;
     private final OsLoop home;
+    private final Set<SocketChannel> lingering = ConcurrentHashMap.newKeySet();
     private SelectionKey key;
     private int next;
 
@@ -63,8 +68,20 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
             if (accepted == null) return;
             Endpoint peer = peer(accepted);
             if (peer != null && accept.admits(peer)) deal(accepted, peer);
-            else OsConnection.shut(accepted);
+            else turnAway(accepted, peer == null ? 0 : accept.lingerNanos(peer));
         }
+    }
+
+    private void turnAway(SocketChannel accepted, long lingerNanos) {
+        if (lingerNanos <= 0 || lingering.size() >= LINGERING_MAX) {
+            OsConnection.shut(accepted);
+            return;
+        }
+        lingering.add(accepted);
+        home.at(System.nanoTime() + lingerNanos, () -> {
+            lingering.remove(accepted);
+            OsConnection.shut(accepted);
+        });
     }
 
     /// @return null if it is gone already
@@ -136,6 +153,7 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
     @Override
     public void close() {
         OsConnection.shut(channel);
+        lingering.forEach(OsConnection::shut);
         // A registered channel lets go of its port at the selector's next turn.
         home.post(() -> {});
     }

@@ -76,6 +76,11 @@ public final class TlsNetwork implements Network {
             }
 
             @Override
+            public long lingerNanos(Endpoint peer) {
+                return accept.lingerNanos(peer);
+            }
+
+            @Override
             public void lost(Endpoint peer) {
                 accept.lost(peer);
             }

@@ -6,7 +6,6 @@ import java.util.function.BooleanSupplier;
 import moldau.base.Addresses;
 import moldau.base.Task;
 import moldau.base.fault.Malformed;
-import moldau.broker.connection.Asker;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
@@ -49,7 +48,7 @@ final class Enclosed implements Handler {
         }
         Request inner;
         try {
-            inner = request.enclosed(envelope.requestData(), new Asker(principal, host, false));
+            inner = request.enclosed(envelope.requestData(), principal, host);
         } catch (Malformed malformed) {
             refuse(responder, Errors.INVALID_REQUEST);
             return;

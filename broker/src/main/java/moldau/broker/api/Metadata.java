@@ -123,7 +123,7 @@ public final class Metadata implements Handler {
             }
         }
         if (!missing.isEmpty() && (body.allowAutoTopicCreation() || request.version() < 4)) {
-            autoCreation.create(missing);
+            autoCreation.create(missing, request.asker());
         }
         return found;
     }

@@ -90,9 +90,11 @@ public final class Produce implements Handler {
         }
         copy.bytes().put(row.records()).flip();
         boolean posted = owner.loop().post(() -> {
+            long beganNanos = request.bill() == null ? 0 : owner.clock().nowNanos();
             appends[owner.loop().index()].append(part, topic, copy.bytes());
             owner.writeGathered();
             copy.release();
+            if (request.bill() != null) request.bill().worked(owner.clock().nowNanos() - beganNanos);
         });
         if (posted) return;
         copy.release();

@@ -96,11 +96,13 @@ final class ShareFetches {
                 _ -> responder.send(answer.fetched(lockMs(request, member))::write));
         var acknowledged = both.slot();
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
-        if (body.maxRecords() > 0 && body.maxBytes() > 0) {
+        // Asked before anything is locked: records that a quota holds back stay free for other members.
+        int allowed = Math.min(bytesMax, request.readBytesMax());
+        if (body.maxRecords() > 0 && body.maxBytes() > 0 && allowed > 0) {
             var wish = new ShareReading.Wish(
                     new Acquisition.Demand(member.id(), body.maxRecords(), body.shareAcquireMode() == RECORD_LIMIT,
                             body.batchSize()),
-                    Math.min(body.minBytes(), bytesMax), Math.min(body.maxBytes(), bytesMax), deadlineNanos);
+                    Math.min(body.minBytes(), allowed), Math.min(body.maxBytes(), allowed), deadlineNanos);
             var read = both.slot();
             read(request, responder, wish, step, opens, answer, () -> read.put(true));
         }

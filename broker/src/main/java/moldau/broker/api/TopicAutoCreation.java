@@ -12,6 +12,7 @@ import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.TransactionSettings;
+import moldau.broker.connection.Asker;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.wire.message.CreateTopicsRequest;
@@ -35,7 +36,12 @@ public final class TopicAutoCreation implements AutoCreation {
     }
 
     @Override
-    public void create(Set<String> names) {
+    public void create(Set<String> names, Asker asker) {
+        ask(names.stream().filter(CoordinatorTopics::has).toList(), Asker.SELF);
+        ask(names.stream().filter(name -> !CoordinatorTopics.has(name)).toList(), asker);
+    }
+
+    private void ask(List<String> names, Asker asker) {
         var topics = new ArrayList<CreateTopicsRequest.Topic>(names.size());
         var mine = new TreeSet<String>();
         for (String name : names) {
@@ -47,7 +53,7 @@ public final class TopicAutoCreation implements AutoCreation {
         }
         if (topics.isEmpty()) return;
         var question = CreateTopicsRequest.DEFAULT.withTopics(topics).withTimeoutMs(TIMEOUT_MS);
-        controller.ask(question, VERSION, loop, _ -> underWay.removeAll(mine));
+        controller.ask(asker, question, VERSION, loop, _ -> underWay.removeAll(mine));
     }
 
     private CreateTopicsRequest.Topic topic(String name) {

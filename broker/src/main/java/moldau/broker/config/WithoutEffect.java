@@ -16,7 +16,6 @@ import moldau.base.settings.Settings;
 public final class WithoutEffect {
     private static final String NO_PLUG_INS = "Moldau loads no plug-ins";
     private static final String NO_METRICS = "Moldau has no metrics for reporters yet";
-    private static final String NO_QUOTAS = "quotas of clients are kept and not applied yet";
     private static final String NO_QUEUE =
             "there is no queue of requests: the next one of a connection waits "
             + "in its socket until the one before it is answered";
@@ -84,8 +83,6 @@ public final class WithoutEffect {
             Map.entry(BrokerSettings.METRIC_REPORTERS.key(), NO_METRICS),
             Map.entry("metrics.", NO_METRICS),
             Map.entry("controller.performance.", NO_METRICS),
-            Map.entry("controller.quota.window.", NO_QUOTAS),
-            Map.entry("quota.window.", NO_QUOTAS),
             Map.entry("queued.max.", NO_QUEUE),
             Map.entry("delete.records.purgatory.", NOTHING_PILES_UP),
             Map.entry("fetch.purgatory.", NOTHING_PILES_UP),

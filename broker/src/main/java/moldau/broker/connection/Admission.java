@@ -2,10 +2,13 @@ package moldau.broker.connection;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.base.metrics.RecentSum;
 import moldau.broker.config.ConnectionLimits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,10 +23,16 @@ public final class Admission {
     private static final long SECOND = 1_000_000_000L;
     private static final long LOOK_AGAIN_NANOS = SECOND / 20;
 
+    private static final Metric ACCEPTED = Metric.attribute(
+            "kafka.server", "socket-server-metrics", "connection-accept-rate", "Connections accepted in a second");
+    private static final Metric PAUSED = Metric.attribute(
+            "kafka.server", "socket-server-metrics", "connection-accept-throttle-time",
+            "Mean milliseconds for which max.connection.creation.rate let newcomers wait");
+
     private final Clock clock;
     private final int affordable;
     private final Supplier<ConnectionLimits> limits;
-    private final Function<ConnectionLimits, Map<String, Integer>> ofAddresses;
+    private final UnaryOperator<Map<String, Integer>> ofAddresses;
     private final String spared;
     private final Map<String, Integer> byAddress = new HashMap<>();
     private final Map<String, Pace> byListener = new HashMap<>();
@@ -34,21 +43,30 @@ public final class Admission {
 
     /// Connections there are and when the next may come, in one place.
     private static final class Pace {
+        private final RecentSum accepted;
+        private final RecentSum pausedMs;
         private int open;
         private long nextNanos;
 
         Pace(long nowNanos) {
+            accepted = new RecentSum(nowNanos);
+            pausedMs = new RecentSum(nowNanos);
             nextNanos = nowNanos;
         }
 
         /// A second's worth may come at once.
         long waitNanos(int max, int perSecond, long nowNanos) {
             if (open >= max || perSecond == 0) return LOOK_AGAIN_NANOS;
+            return aheadNanos(nowNanos);
+        }
+
+        long aheadNanos(long nowNanos) {
             return Math.max(0, nextNanos - nowNanos - SECOND);
         }
 
         void enters(int perSecond, long nowNanos) {
             open++;
+            accepted.add(1, nowNanos);
             if (perSecond > 0) nextNanos = Math.max(nextNanos, nowNanos) + SECOND / perSecond;
         }
     }
@@ -58,7 +76,7 @@ public final class Admission {
     /// @param ofAddresses the limits of single hosts by their addresses
     /// @param spared the listener that stays open beyond the limit of all; null for none
     public Admission(Clock clock, int affordable, Supplier<ConnectionLimits> limits,
-            Function<ConnectionLimits, Map<String, Integer>> ofAddresses, String spared) {
+            UnaryOperator<Map<String, Integer>> ofAddresses, String spared) {
         this.clock = clock;
         this.affordable = affordable;
         this.limits = limits;
@@ -93,7 +111,7 @@ public final class Admission {
     /// from now on until they leave.
     public synchronized boolean enters(String listener, Endpoint peer) {
         ConnectionLimits now = limits.get();
-        int mostOfTheirs = ofAddresses.apply(now).getOrDefault(peer.host(), now.perAddress());
+        int mostOfTheirs = ofAddresses.apply(now.ofHosts()).getOrDefault(peer.host(), now.perAddress());
         int theirs = byAddress.getOrDefault(peer.host(), 0);
         if (theirs >= mostOfTheirs) {
             tell(peer, mostOfTheirs);
@@ -101,9 +119,22 @@ public final class Admission {
         }
         byAddress.put(peer.host(), theirs + 1);
         long nanos = clock.nowNanos();
-        pace(listener).enters(now.of(listener).perSecond(), nanos);
-        all.enters(now.perSecond(), nanos);
+        Pace own = pace(listener);
+        own.enters(now.of(listener).perSecond(), nanos);
+        // Brokers that reach each other use up nothing of the rate that clients have.
+        all.enters(isSpared(listener) ? 0 : now.perSecond(), nanos);
+        long aheadNanos = Math.max(own.aheadNanos(nanos), isSpared(listener) ? 0 : all.aheadNanos(nanos));
+        if (aheadNanos > 0) own.pausedMs.add(aheadNanos / 1e6, nanos);
         return true;
+    }
+
+    /// How fast connections come by each listener. On any thread.
+    public synchronized void tell(Readings to) {
+        long nanos = clock.nowNanos();
+        byListener.forEach((listener, pace) -> {
+            to.value(ACCEPTED, pace.accepted.perSecond(nanos), "listener", listener);
+            to.value(PAUSED, pace.pausedMs.mean(nanos), "listener", listener);
+        });
     }
 
     /// Who has too many is usually a client that leaks them, and comes again at once.

@@ -21,6 +21,8 @@ final class ApiMeters {
     final Histogram turn = new Histogram();
     final Histogram sending = new Histogram();
     final Histogram total = new Histogram();
+    /// Only of requests that a quota concerns.
+    final Histogram throttle = new Histogram();
 
     ApiMeters(String name, int firstVersion, int lastVersion) {
         this.name = name;

@@ -33,6 +33,7 @@ public final class ClientConnection implements Connection.Events {
     private final ArrayDeque<PendingResponse> owed = new ArrayDeque<>(4);
     /// Answers that have left and are not all in the kernel.
     private final ArrayDeque<PendingResponse> leaving = new ArrayDeque<>(4);
+    private final Mute mute = new Mute(this::unmuted);
     private Connection connection;
     private Software software = Software.UNKNOWN;
     private Principal principal = Principal.ANONYMOUS;
@@ -40,7 +41,7 @@ public final class ClientConnection implements Connection.Events {
     private ListenerAuthentication.Login login;
     private boolean isIn;
     private long inUntilNanos;
-    private boolean muted;
+    private boolean heldBack;
     private boolean starved;
     private boolean closed;
     /// Null for most.
@@ -52,6 +53,10 @@ public final class ClientConnection implements Connection.Events {
     private long lastActiveNanos;
     private boolean holdsHalfFrame;
     private long unsentSeen;
+    /// Who pays for the time in which bytes are read and handled: the latest request. Null without a quota.
+    private Bill paying;
+    private long payingSinceNanos;
+    private boolean isReading;
 
     /// What the client said it is, in ApiVersions (KIP-511).
     public record Software(String name, String version) {
@@ -175,29 +180,62 @@ public final class ClientConnection implements Connection.Events {
     @Override
     public void onBytes(Connection it, ByteBuffer borrowed) {
         lastActiveNanos = clock.nowNanos();
+        read(borrowed);
+    }
+
+    /// @param borrowed new bytes; null to go on with those that were held back
+    private void read(ByteBuffer borrowed) {
+        isReading = true;
         try {
-            frames.bytes(borrowed);
+            if (borrowed == null) frames.resume();
+            else frames.bytes(borrowed);
             afterReading();
         } catch (Malformed malformed) {
             all.refused(this, malformed.getMessage());
             close();
+        } finally {
+            isReading = false;
+            if (paying != null) payFrom(clock.nowNanos(), null);
         }
+    }
+
+    private void payFrom(long nowNanos, Bill next) {
+        if (paying != null) paying.worked(nowNanos - payingSinceNanos);
+        paying = next;
+        payingSinceNanos = nowNanos;
+    }
+
+    boolean isReading() {
+        return isReading;
+    }
+
+    /// Starts no request for a while.
+    void mute(int ms, Bill why) {
+        mute.until(clock.nowNanos() + ms * 1_000_000L, why, loop());
+    }
+
+    private void unmuted() {
+        lastActiveNanos = clock.nowNanos();
+        if (heldBack) resume();
+        else afterReading();
     }
 
     private void afterReading() {
         if (closed) return;
         allBegun();
         starved = !frames.makeRoom();
-        holdsHalfFrame = frames.holdsBytes() && !muted;
-        connection.pauseReading(muted || starved);
+        // A muted connection is read until something comes, so that the end of one that obeys is noticed.
+        boolean waits = heldBack || mute.isOn() && frames.holdsBytes();
+        holdsHalfFrame = frames.holdsBytes() && !waits;
+        connection.pauseReading(waits || starved);
         if (starved) all.starved(this);
     }
 
     /// Of what was read just now all has been handled; what is not answered yet waits for others.
     private void allBegun() {
-        if (owed.isEmpty() || owed.peekLast().isBegun) return;
+        if (owed.isEmpty() || owed.peekLast().isBegun()) return;
         long now = clock.nowNanos();
-        for (PendingResponse each : owed) if (!each.isBegun) each.begun(now);
+        for (PendingResponse each : owed) each.begun(now);
     }
 
     /// Asked again when buffers may have come back.
@@ -215,12 +253,12 @@ public final class ClientConnection implements Connection.Events {
 
     /// Whether nothing is under way.
     boolean isSilent() {
-        return !closed && owed.isEmpty() && !holdsHalfFrame && connection.unsentBytes() == 0;
+        return !closed && owed.isEmpty() && !holdsHalfFrame && !heldBack && connection.unsentBytes() == 0;
     }
 
     /// Whether a request was read that has to wait for the answer to an earlier one.
     boolean isHeldBack() {
-        return muted;
+        return heldBack;
     }
 
     int leavingCount() {
@@ -241,7 +279,7 @@ public final class ClientConnection implements Connection.Events {
         unsentSeen = unsent;
         long silentNanos = nowNanos - lastActiveNanos;
         if (holdsHalfFrame && silentNanos > limits.halfFrameNanosMax()) return "silent after half a frame";
-        if (owed.isEmpty() && silentNanos > limits.idleNanosMax()) return "idle";
+        if (owed.isEmpty() && !mute.isOn() && silentNanos > limits.idleNanosMax()) return "idle";
         if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) return "has not logged in";
         if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "does not read its answers";
         return null;
@@ -251,6 +289,7 @@ public final class ClientConnection implements Connection.Events {
     public void onClosed(Connection it, Connection.Reason reason) {
         closed = true;
         frames.close();
+        mute.cancel();
         for (PendingResponse each : owed) each.drop();
         owed.clear();
         leaving.clear();
@@ -278,18 +317,21 @@ public final class ClientConnection implements Connection.Events {
     private boolean take(ByteBuffer frame) {
         if (closed || closing) return false;
         boolean isBare = login != null && login.awaitsBareProof();
-        muted = isBare ? !owed.isEmpty() : !mayStart(frame);
-        if (muted) return false;
+        heldBack = mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
+        if (heldBack) return false;
         if (isBare) {
             byte[] proof = new byte[frame.remaining()];
             frame.get(proof);
             login.handleBare(proof);
             return true;
         }
+        int bytes = FrameReader.SIZE_BYTES + frame.remaining();
         Request request = RequestHeaders.read(this, frame, clock.nowNanos());
-        var mine = new PendingResponse(request);
+        if (login == null || isIn) request.bill(all.bills().open(request, bytes));
+        if (request.bill() != paying) payFrom(request.arrivedNanos(), request.bill());
+        var mine = new PendingResponse(request, all, clock);
         owed.addLast(mine);
-        if (request.api() != Api.PRODUCE) othersOwed++;
+        if (mine.holdsOthers()) othersOwed++;
         if (login == null) all.apis().handle(request, mine);
         else guard(request, mine);
         mine.meters().came(request.version(), request.arrivedNanos() - lastActiveNanos);
@@ -317,27 +359,25 @@ public final class ClientConnection implements Connection.Events {
     }
 
     private void resume() {
-        if (closed || !muted) return;
-        muted = false;
-        try {
-            frames.resume();
-            afterReading();
-        } catch (Malformed malformed) {
-            all.refused(this, malformed.getMessage());
-            close();
-        }
+        if (closed || !heldBack) return;
+        heldBack = false;
+        read(null);
     }
 
     /// Sends what is answered at the head of the queue.
-    private void flush(long nowNanos) {
+    void flush(long nowNanos) {
         PendingResponse first;
-        while ((first = owed.peekFirst()) != null && first.answered) {
+        while ((first = owed.peekFirst()) != null && first.isAnswered()) {
             owed.pollFirst();
-            if (first.request.api() != Api.PRODUCE) othersOwed--;
-            first.leave(nowNanos);
+            if (first.holdsOthers()) othersOwed--;
+            if (first.leave(connection, nowNanos)) leaving.add(first);
+            if (first.closeWhy() == null) continue;
+            all.refused(this, first.closeWhy());
+            closing = true;
+            connection.closeAfterSending();
         }
         // Not from within the handler of a frame: that loop goes on by itself.
-        if (muted && !resumePosted) {
+        if (heldBack && !resumePosted) {
             resumePosted = true;
             loop().atTurnEnd(this::resumeLater);
         }
@@ -346,103 +386,5 @@ public final class ClientConnection implements Connection.Events {
     private void resumeLater() {
         resumePosted = false;
         resume();
-    }
-
-    /// An answer that is owed, in the order of the requests.
-    private final class PendingResponse implements Responder {
-        private final Request request;
-        private boolean answered;
-        private Object[] pieces;
-        private String closeWhy;
-        private Task whenGone;
-        private boolean isBegun;
-        private long begunNanos;
-        private long answeredNanos;
-        private long leftNanos;
-
-        PendingResponse(Request request) {
-            this.request = request;
-        }
-
-        @Override
-        public void send(Body body) {
-            if (closed) return;
-            Object[] frame;
-            try {
-                frame = all.responses().frame(request, body);
-            } catch (RuntimeException | AssertionError bug) {
-                all.unsayable(request, bug);
-                close("no words for the answer to " + request.api().apiName());
-                return;
-            }
-            answer(frame);
-        }
-
-        @Override
-        public void nothing() {
-            if (!closed) answer(null);
-        }
-
-        @Override
-        public void close(String why) {
-            closeWhy = why;
-            if (!closed) answer(null);
-        }
-
-        @Override
-        public void whenGone(Task task) {
-            whenGone = task;
-        }
-
-        private void answer(Object[] frame) {
-            assert loop().isCurrent() : "answered off the loop";
-            assert !answered : "answered twice: " + request.api();
-            answered = true;
-            pieces = frame;
-            whenGone = null;
-            answeredNanos = clock.nowNanos();
-            if (!isBegun) begun(answeredNanos);
-            flush(answeredNanos);
-        }
-
-        private ApiMeters meters() {
-            return all.meters().of(request.api(), request.byFollower());
-        }
-
-        private void begun(long nowNanos) {
-            isBegun = true;
-            begunNanos = nowNanos;
-        }
-
-        private void count(long sentNanos) {
-            ApiMeters meters = meters();
-            meters.local.add(begunNanos - request.arrivedNanos());
-            meters.remote.add(answeredNanos - begunNanos);
-            meters.turn.add(leftNanos - answeredNanos);
-            meters.sending.add(sentNanos - leftNanos);
-            meters.total.add(sentNanos - request.arrivedNanos());
-        }
-
-        private void leave(long nowNanos) {
-            leftNanos = nowNanos;
-            if (pieces == null) {
-                count(nowNanos);
-            } else {
-                leaving.add(this);
-                ResponseWriter.send(pieces, connection);
-            }
-            pieces = null;
-            if (closeWhy == null) return;
-            all.refused(ClientConnection.this, closeWhy);
-            closing = true;
-            connection.closeAfterSending();
-        }
-
-        private void drop() {
-            if (pieces != null) ResponseWriter.release(pieces);
-            pieces = null;
-            if (whenGone != null) whenGone.run();
-            whenGone = null;
-        }
     }
 }

@@ -22,6 +22,7 @@ public final class ClientConnections {
     private final Clock clock;
     private final Limits limits;
     private final Admission admission;
+    private final Bill.Source bills;
     private final Apis apis;
     private final BiConsumer<ClientConnection, String> refusals;
     private final ResponseWriter responses;
@@ -34,12 +35,13 @@ public final class ClientConnections {
     /// @param admission where everybody is counted who comes in, and told from here who leaves
     /// @param refusals hears why we closed a connection: for the log
     public ClientConnections(
-            Loop loop, Clock clock, Limits limits, Admission admission, Apis apis,
+            Loop loop, Clock clock, Limits limits, Admission admission, Bill.Source bills, Apis apis,
             BiConsumer<ClientConnection, String> refusals) {
         this.loop = loop;
         this.clock = clock;
         this.limits = limits;
         this.admission = admission;
+        this.bills = bills;
         this.apis = apis;
         this.refusals = refusals;
         this.responses = new ResponseWriter(loop.buffers(), meters);
@@ -86,6 +88,10 @@ public final class ClientConnections {
 
     ResponseWriter responses() {
         return responses;
+    }
+
+    Bill.Source bills() {
+        return bills;
     }
 
     Apis apis() {

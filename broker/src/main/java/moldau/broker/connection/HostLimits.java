@@ -2,14 +2,13 @@ package moldau.broker.connection;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.World;
-import moldau.broker.config.ConnectionLimits;
 
-/// The limits of single hosts by their addresses: settings may name hosts, and names are looked up
+/// The limits of single hosts by their addresses: settings and quotas may name hosts, and names are looked up
 /// off the loops. On the loop that accepts.
-public final class HostLimits implements Function<ConnectionLimits, Map<String, Integer>> {
+public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
     private final World world;
     private final Loop loop;
     private Map<String, Integer> asked = Map.of();
@@ -21,9 +20,8 @@ public final class HostLimits implements Function<ConnectionLimits, Map<String, 
     }
 
     @Override
-    public Map<String, Integer> apply(ConnectionLimits limits) {
-        Map<String, Integer> wanted = limits.ofHosts();
-        if (!wanted.equals(asked)) {
+    public Map<String, Integer> apply(Map<String, Integer> wanted) {
+        if (wanted != asked && !wanted.equals(asked)) {
             asked = wanted;
             known = wanted;
             lookUp(wanted);

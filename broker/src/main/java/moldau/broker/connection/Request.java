@@ -22,6 +22,7 @@ public final class Request {
     private final Asker passedOn;
     private Readable readable;
     private boolean byFollower;
+    private Bill bill;
 
     Request(
             ClientConnection client, Api api, short version, int correlationId, String clientId,
@@ -44,7 +45,23 @@ public final class Request {
 
     /// As this one, with another body: what is left of it when a part was answered elsewhere.
     public Request with(ByteBuffer body) {
-        return new Request(client, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
+        var rest = new Request(client, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
+        rest.bill = bill;
+        return rest;
+    }
+
+    void bill(Bill bill) {
+        this.bill = bill;
+    }
+
+    /// @return null if no quota concerns it
+    public Bill bill() {
+        return bill;
+    }
+
+    /// As [Bill#readBytesMax], with or without a quota.
+    public int readBytesMax() {
+        return bill == null ? Integer.MAX_VALUE : bill.readBytesMax();
     }
 
     /// It is by somebody who may not read every topic. Said before it is handled.
@@ -67,12 +84,13 @@ public final class Request {
     /// (KIP-590).
     ///
     /// @param data borrowed as long as [#body]
-    /// @param asker whose it is, and from where
+    /// @param principal whose it is
+    /// @param host from where
     /// @throws moldau.base.fault.Malformed if it is none that may come by this listener
-    public Request enclosed(ByteBuffer data, Asker asker) {
+    public Request enclosed(ByteBuffer data, Principal principal, String host) {
         Request inner = RequestHeaders.read(client, data, arrivedNanos);
         return new Request(client, inner.api, inner.version, inner.correlationId, inner.clientId,
-                inner.body, arrivedNanos, asker);
+                inner.body, arrivedNanos, new Asker(principal, host, inner.clientId, false));
     }
 
     /// Whose it is: who sent it, or on whose behalf a broker did.
@@ -87,7 +105,7 @@ public final class Request {
 
     /// Who asks, for the controller.
     public Asker asker() {
-        return passedOn != null ? passedOn : new Asker(principal(), host(), listener().controller());
+        return passedOn != null ? passedOn : new Asker(principal(), host(), clientId, listener().controller());
     }
 
     public Api api() {
@@ -121,7 +139,7 @@ public final class Request {
         byFollower = is;
     }
 
-    boolean byFollower() {
+    public boolean byFollower() {
         return byFollower;
     }
 

@@ -25,6 +25,8 @@ public final class RequestMeters {
             "ResponseSendTimeMs", "Time from an answer to its last byte in the kernel");
     private static final Metric TOTAL = times(
             "TotalTimeMs", "Time from reading a request to the last byte of its answer");
+    private static final Metric THROTTLE = times(
+            "ThrottleTimeMs", "Time for which a client with a quota was muted after an answer");
     /// Behind all apis: fetches are told apart by who asks.
     private static final int BY_FOLLOWER = Byte.MAX_VALUE + 1;
 
@@ -73,5 +75,6 @@ public final class RequestMeters {
         to.spread(TURN, of.turn, "request", name);
         to.spread(SENDING, of.sending, "request", name);
         to.spread(TOTAL, of.total, "request", name);
+        to.spread(THROTTLE, of.throttle, "request", name);
     }
 }

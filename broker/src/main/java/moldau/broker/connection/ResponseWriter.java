@@ -22,9 +22,8 @@ final class ResponseWriter {
         writer = new WireWriter(source);
     }
 
-    /// The frame that answers `request`, in pieces to be sent in order: [ByteBuffer],
-    /// [Disk.Slice], and as the last one the [Buffers.Lease] all the buffers are slices of.
-    Object[] frame(Request request, Responder.Body body) {
+    /// Writes the frame that answers `request`; [#take] is due next.
+    void write(Request request, Responder.Body body) {
         try {
             writer.begin();
             writer.countErrors(meters.of(request.api(), request.byFollower()).errors);
@@ -37,6 +36,26 @@ final class ResponseWriter {
             writer.begin(); // releases what was spliced
             throw e;
         }
+    }
+
+    /// Of the frame that was written.
+    long bytes() {
+        return writer.size();
+    }
+
+    /// The time of throttling that the frame says.
+    int throttleMs() {
+        return writer.writtenThrottleTimeMs();
+    }
+
+    /// Has the frame say this time of throttling, if its version can.
+    void throttle(int ms) {
+        writer.correctThrottleTimeMs(ms);
+    }
+
+    /// The frame in pieces to be sent in order: [ByteBuffer], [Disk.Slice], and as the last one the [Buffers.Lease]
+    /// all the buffers are slices of.
+    Object[] take() {
         Object[] pieces = writer.takePieces();
         int last = pieces.length - 1;
         pieces[last] = source.leaseOf((ByteBuffer) pieces[last]);

@@ -29,11 +29,11 @@ public final class ActiveController {
     /// @param nextOffset where the next record will go
     public ActiveController(
             Loop loop, Clock clock, Controller controller, Runtime<MetadataRecord> runtime,
-            QuorumView quorum, VoterRequests voters, LongSupplier nextOffset) {
+            QuorumView quorum, VoterRequests voters, Vettings vettings, LongSupplier nextOffset) {
         this.loop = loop;
         this.clock = clock;
         this.runtime = runtime;
-        this.questions = new Questions(runtime, controller, quorum, voters, clock::wallMs);
+        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock::wallMs);
         this.nextOffset = nextOffset;
     }
 
@@ -44,8 +44,8 @@ public final class ActiveController {
         setTimer();
     }
 
-    public void ask(Asker asker, Request question, Consumer<Response> reply) {
-        questions.ask(asker, question, clock.nowMs(), nextOffset.getAsLong(), reply);
+    public void ask(Asker asker, Request question, int version, Consumer<Response> reply) {
+        questions.ask(asker, question, version, clock.nowMs(), nextOffset.getAsLong(), reply);
         setTimer();
     }
 

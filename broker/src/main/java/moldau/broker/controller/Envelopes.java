@@ -29,10 +29,10 @@ public final class Envelopes {
     private Envelopes() {}
 
     /// @param version of the question: the one the client spoke
-    static EnvelopeRequest seal(Asker asker, Request question, int version, String clientId) {
+    static EnvelopeRequest seal(Asker asker, Request question, int version) {
         Api api = question.api();
         var out = new WireWriter().begin();
-        new RequestHeader(api.key(), (short) version, CORRELATION, clientId)
+        new RequestHeader(api.key(), (short) version, CORRELATION, asker.clientId())
                 .write(out, api.requestHeaderVersion(version));
         question.write(out, version);
         ByteBuffer data = ByteBuffer.wrap(out.toBytes());

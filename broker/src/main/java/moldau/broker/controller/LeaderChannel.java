@@ -29,7 +29,6 @@ public final class LeaderChannel implements ControllerChannel {
     /// As long as Kafka's brokers try; clients have given up by then.
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final int WAITING_MAX = 10_000;
-    private static final String CLIENT_ID = "moldau-broker";
 
     private final Loop loop;
     private final Clock clock;
@@ -113,7 +112,7 @@ public final class LeaderChannel implements ControllerChannel {
         }
         asked.at = at;
         Request message = asked.isForwarded()
-                ? Envelopes.seal(asked.asker, asked.question, asked.version, CLIENT_ID) : asked.question;
+                ? Envelopes.seal(asked.asker, asked.question, asked.version) : asked.question;
         Peers peers = asked.question instanceof BrokerHeartbeatRequest ? alive : forwarding;
         peers.at(at).ask(message, new Link.Reply() {
             @Override

@@ -28,7 +28,7 @@ public final class LocalChannel implements ControllerChannel {
     @Override
     public void ask(Asker asker, Request question, int version, Loop answerOn, Consumer<Response> reply) {
         assert controllerLoop.isCurrent() && answerOn == controllerLoop : "asked off the loop";
-        askHere(asker, question, answer -> {
+        askHere(asker, question, version, answer -> {
             if (question instanceof BrokerHeartbeatRequest) reply.accept(answer);
             else feed.whenApplied(() -> reply.accept(answer));
         });
@@ -41,16 +41,16 @@ public final class LocalChannel implements ControllerChannel {
 
     /// Asks on behalf of another node, which has to go elsewhere if the controller is not here. On
     /// the controller's loop; does not wait for this node's own shards.
-    public void askHere(Asker asker, Request question, Consumer<Response> reply) {
+    public void askHere(Asker asker, Request question, int version, Consumer<Response> reply) {
         if (active == null) reply.accept(Unanswered.any(question, Errors.NOT_CONTROLLER));
-        else active.ask(asker, question, reply);
+        else active.ask(asker, question, version, reply);
     }
 
     /// [#askHere] as a channel, for the controller's listener.
     public ControllerChannel here() {
-        return (asker, question, _, answerOn, reply) -> {
+        return (asker, question, version, answerOn, reply) -> {
             assert answerOn.isCurrent() : "the controller's listener is on its loop";
-            askHere(asker, question, reply);
+            askHere(asker, question, version, reply);
         };
     }
 

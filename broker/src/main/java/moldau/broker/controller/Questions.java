@@ -19,10 +19,12 @@ final class Questions {
     private final Controller controller;
     private final QuorumView quorum;
     private final VoterRequests voters;
+    private final Vettings vettings;
     private final LongSupplier wallMs;
 
     Questions(Runtime<MetadataRecord> runtime, Controller controller, QuorumView quorum,
-            VoterRequests voters, LongSupplier wallMs) {
+            VoterRequests voters, Vettings vettings, LongSupplier wallMs) {
+        this.vettings = vettings;
         this.wallMs = wallMs;
         this.quorum = quorum;
         this.voters = voters;
@@ -35,18 +37,23 @@ final class Questions {
     }
 
     /// Asks on the controller's loop; `reply` gets the answer when it is committed.
-    void ask(Asker asker, Request question, long nowMs, long nextOffset, Consumer<Response> reply) {
+    void ask(Asker asker, Request question, int version, long nowMs, long nextOffset, Consumer<Response> reply) {
+        Vettings.OfQuestion vetting = vettings.of(asker, question.api(), version);
         switch (question) {
-            case CreateTopicsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.createTopics(it, _ -> true));
-            case DeleteTopicsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.deleteTopics(it));
-            case CreatePartitionsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.createPartitions(it));
+            case CreateTopicsRequest it -> ask(nowMs, it,
+                    answer -> reply.accept(((CreateTopicsResponse) answer).withThrottleTimeMs(vetting.bill().settle())),
+                    controller -> controller.createTopics(it, _ -> true, vetting));
+            case DeleteTopicsRequest it -> ask(nowMs, it,
+                    answer -> reply.accept(((DeleteTopicsResponse) answer).withThrottleTimeMs(vetting.bill().settle())),
+                    controller -> controller.deleteTopics(it, vetting));
+            case CreatePartitionsRequest it -> ask(nowMs, it,
+                    answer -> reply.accept(
+                            ((CreatePartitionsResponse) answer).withThrottleTimeMs(vetting.bill().settle())),
+                    controller -> controller.createPartitions(it, vetting));
             case IncrementalAlterConfigsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.incrementalAlterConfigs(it, asker.isDirect()));
+                    controller -> controller.incrementalAlterConfigs(it, asker.isDirect(), vetting));
             case AlterConfigsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.alterConfigs(it, asker.isDirect()));
+                    controller -> controller.alterConfigs(it, asker.isDirect(), vetting));
             case BrokerRegistrationRequest it -> ask(nowMs, it, reply,
                     controller -> controller.registerBroker(it, nowMs, nextOffset));
             case BrokerHeartbeatRequest it -> ask(nowMs, it, reply,

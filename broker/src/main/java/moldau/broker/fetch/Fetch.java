@@ -97,13 +97,15 @@ public final class Fetch {
             Request request, FetchRequest body, Responder responder, Shard home, int follower,
             Collection<Asked> asked, Answer answer) {
         long waitNanos = Math.max(0, body.maxWaitMs()) * 1_000_000L;
+        int allowed = request.readBytesMax();
         var terms = new Reading.Terms(
-                body.minBytes(),
-                Math.min(Math.max(0, body.maxBytes()), choice.bytesMax()),
+                Math.min(body.minBytes(), allowed),
+                Math.min(Math.min(Math.max(0, body.maxBytes()), choice.bytesMax()), allowed),
                 home.clock().nowNanos() + waitNanos,
                 body.isolationLevel() == READ_COMMITTED,
                 reader(request, body, follower),
-                waitNanos > 0 && body.minBytes() > 0);
+                waitNanos > 0 && body.minBytes() > 0 && allowed > 0,
+                allowed == 0);
         FetchSession session = answer.session();
         if (session != null && session.waiting != null) session.waiting.giveWay();
         String listener = request.listener().name();

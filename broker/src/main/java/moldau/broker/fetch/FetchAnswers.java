@@ -29,7 +29,7 @@ final class FetchAnswers {
         try {
             responder.send((out, version) -> {
                 boolean flexible = version >= FLEXIBLE;
-                out.int32(0);
+                out.throttleTimeMs(0);
                 if (version >= 7) {
                     out.errorCode(0);
                     out.int32(sessionId);

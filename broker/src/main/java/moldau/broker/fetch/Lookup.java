@@ -83,7 +83,7 @@ final class Lookup {
                     .replica(shard.image(), partition.leading(), asked.fetchOffset);
             if (asked.preferredReplica >= 0) return;
         }
-        if (asked.fetchOffset >= upTo) return;
+        if (asked.fetchOffset >= upTo || terms.isOverQuota()) return;
         if (follower && partition.isLeadingThrottled()) {
             asked.throttle = shard.throttles().leading();
             boolean waits = !partition.leading().replicas().isInSync(terms.follower());

@@ -34,9 +34,10 @@ final class Reading {
     /// @param deadlineNanos answered at the latest then
     /// @param committedOnly read_committed
     /// @param reader who asks
+    /// @param isOverQuota it is told where its partitions stand, and gets no records
     record Terms(
             int minBytes, int maxBytes, long deadlineNanos, boolean committedOnly, Reader reader,
-            boolean mayWait) {
+            boolean mayWait, boolean isOverQuota) {
         int follower() {
             return reader.replica();
         }

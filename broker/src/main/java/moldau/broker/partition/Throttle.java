@@ -41,14 +41,19 @@ public final class Throttle {
     }
 
     public boolean isExceeded() {
-        if (perSecond == NONE) return false;
+        return perSecond != NONE && measured() > perSecond;
+    }
+
+    /// Bytes that passed in a second lately; 0 without a limit, when nothing is throttled.
+    public double measured() {
+        if (perSecond == NONE) return 0;
         synchronized (this) {
             turn();
             long sum = 0;
             for (long each : bytes) sum += each;
             // What was not measured yet counts as time from the first record on, one sample at least.
             long spanNanos = Math.min(clock.nowNanos() - firstNanos, bytes.length * sampleNanos);
-            return sum > perSecond * (Math.max(spanNanos, sampleNanos) / 1e9);
+            return sum / (Math.max(spanNanos, sampleNanos) / 1e9);
         }
     }
 

@@ -17,6 +17,7 @@ import moldau.base.sim.Weather;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
 import moldau.broker.connection.Asker;
+import moldau.broker.connection.Bill;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
@@ -73,7 +74,8 @@ class EnclosedTest {
             public void borrowEnds() {}
         };
         var admission = Admission.free(server.clock());
-        var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, apis, (_, _) -> {});
+        var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, Bill.Source.NONE,
+                apis, (_, _) -> {});
         loop(server).post(all::start);
         var listener = new BoundListener("CONTROLLER", at, true);
         server.network().listen(at, new Loop[] {loop(server)}, peer ->
@@ -148,7 +150,7 @@ class EnclosedTest {
         var in = new WireReader(envelope.responseData());
         assertEquals(7, ResponseHeader.read(in, Api.DELETE_TOPICS.responseHeaderVersion(VERSION)).correlationId());
         assertEquals(Errors.NONE, DeleteTopicsResponse.read(in, VERSION).responses().getFirst().errorCode());
-        assertEquals(new Asker(ALICE, "10.0.0.7", false), askers.getFirst());
+        assertEquals(new Asker(ALICE, "10.0.0.7", "c", false), askers.getFirst());
     }
 
     @Test

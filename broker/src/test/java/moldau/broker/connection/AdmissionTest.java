@@ -33,7 +33,7 @@ class AdmissionTest {
         public long wallMs() {
             return 0;
         }
-    }, AFFORDABLE, () -> ConnectionLimits.of(layers), ConnectionLimits::ofHosts, "IN");
+    }, AFFORDABLE, () -> ConnectionLimits.of(layers), hosts -> hosts, "IN");
 
     private static NodeSettings node(Map<String, String> changes) {
         return ((NodeSettings.Read.Good) NodeSettings.development(changes)).node();

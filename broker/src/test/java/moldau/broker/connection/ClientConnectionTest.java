@@ -57,8 +57,8 @@ class ClientConnectionTest {
             public void borrowEnds() {}
         };
         var admission = Admission.free(server.clock());
-        var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, apis,
-                (_, why) -> refusals.add(why));
+        var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, Bill.Source.NONE,
+                apis, (_, why) -> refusals.add(why));
         loop(server).post(all::start);
         at = new Endpoint("server", 9092);
         var listener = new BoundListener("PLAINTEXT", at, false);

@@ -39,7 +39,7 @@ class ReadingTest {
             Loop home = at[0].loop();
             on(home, () -> {
                 var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
-                        CONSUMER, true);
+                        CONSUMER, true, false);
                 new Reading(terms, home, asked, shards, () -> done++).start();
             });
         }

@@ -1,5 +1,7 @@
 package moldau.cli.terminal;
 
+import java.math.BigDecimal;
+
 /// Writes JSON, one value a line as `-o json` wants it: no library is loaded for that.
 public final class Json {
     private final StringBuilder text = new StringBuilder(128);
@@ -54,6 +56,12 @@ public final class Json {
 
     public Json put(String name, long value) {
         return name(name).add(value);
+    }
+
+    public Json put(String name, BigDecimal value) {
+        name(name).comma();
+        text.append(value.toPlainString());
+        return this;
     }
 
     public Json put(String name, boolean value) {

@@ -133,11 +133,18 @@ final class Questions {
         // What programs chain to a future may block, and so must not run on the JDK's one thread for timeouts.
         inTime.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionallyAsync(_ -> {
             thread.interrupt();
-            RuntimeException why = lastFailure.get();
-            answer.completeExceptionally(new TimeoutException("The call was not answered within " + timeoutMs + " ms"
-                    + (why == null ? "." : ": " + why.getMessage()), why));
+            answer.completeExceptionally(late(timeoutMs, lastFailure.get()));
             return null;
         }, Thread::startVirtualThread);
+    }
+
+    /// A call whose time went by behind a quota fails with that, as programs written for Kafka expect.
+    ///
+    /// @param why the last try failed; null if none did
+    private static RuntimeException late(int timeoutMs, RuntimeException why) {
+        if (why instanceof Refused refused && refused.code() == Errors.THROTTLING_QUOTA_EXCEEDED) return why;
+        return new TimeoutException("The call was not answered within " + timeoutMs + " ms"
+                + (why == null ? "." : ": " + why.getMessage()), why);
     }
 
     private <A> A persist(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer,

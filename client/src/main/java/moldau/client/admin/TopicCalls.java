@@ -41,8 +41,13 @@ final class TopicCalls {
                 questions.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
     }
 
-    private static CreateTopicsResult.TopicMetadataAndConfig made(String name, CreateTopicsResponse.Topic made) {
-        Refused.check(made.errorCode(), "topic " + name, made.errorMessage());
+    /// What an answer says of one topic, and of the quota.
+    private record Outcome<T>(T row, int throttleTimeMs) {}
+
+    private static CreateTopicsResult.TopicMetadataAndConfig made(
+            String name, Outcome<CreateTopicsResponse.Topic> outcome) {
+        CreateTopicsResponse.Topic made = outcome.row;
+        Refused.check(made.errorCode(), "topic " + name, made.errorMessage(), outcome.throttleTimeMs);
         if (made.topicConfigErrorCode() != Errors.NONE) {
             return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
                     made.topicConfigErrorCode(), "The topic is made, but the caller may not see its configs."));
@@ -51,12 +56,13 @@ final class TopicCalls {
                 made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
     }
 
-    private Map<String, CreateTopicsResponse.Topic> create(
+    private Map<String, Outcome<CreateTopicsResponse.Topic>> create(
             Map<String, CreateTopicsRequest.Topic> topics, CreateTopicsOptions options) {
         var request = CreateTopicsRequest.DEFAULT.withTopics(List.copyOf(topics.values()))
                 .withTimeoutMs(timeoutMs(options)).withValidateOnly(options.shouldValidateOnly());
-        return engine.links().askAny(request, CreateTopicsResponse.class).topics().stream()
-                .collect(Collectors.toMap(CreateTopicsResponse.Topic::name, each -> each));
+        var answer = engine.links().askAny(request, CreateTopicsResponse.class);
+        return answer.topics().stream().collect(Collectors.toMap(
+                CreateTopicsResponse.Topic::name, each -> new Outcome<>(each, answer.throttleTimeMs())));
     }
 
     private int timeoutMs(AbstractOptions<?> options) {
@@ -95,10 +101,11 @@ final class TopicCalls {
             var request = DeleteTopicsRequest.DEFAULT.withTopics(List.copyOf(some.values()))
                     .withTopicNames(some.values().stream().map(each -> each.name()).filter(Objects::nonNull).toList())
                     .withTimeoutMs(timeoutMs(options));
-            return engine.links().askAny(request, DeleteTopicsResponse.class).responses().stream()
-                    .collect(Collectors.toMap(key, each -> each));
+            var answer = engine.links().askAny(request, DeleteTopicsResponse.class);
+            return answer.responses().stream()
+                    .collect(Collectors.toMap(key, each -> new Outcome<>(each, answer.throttleTimeMs())));
         }, (topic, gone) -> {
-            Refused.check(gone.errorCode(), "topic " + topic, gone.errorMessage());
+            Refused.check(gone.row.errorCode(), "topic " + topic, gone.row.errorMessage(), gone.throttleTimeMs);
             return null;
         });
     }

@@ -2,8 +2,8 @@ package moldau.state.cluster;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,12 +30,14 @@ final class ConfigChange {
 
     private final Scene scene;
     private final boolean isDirect;
+    private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
     /// @param isDirect no broker has looked at its directories
-    ConfigChange(Scene scene, boolean isDirect) {
+    ConfigChange(Scene scene, boolean isDirect, Vetting vetting) {
         this.scene = scene;
         this.isDirect = isDirect;
+        this.vetting = vetting;
     }
 
     Decision<MetadataRecord, IncrementalAlterConfigsResponse> decide(
@@ -159,6 +161,7 @@ final class ConfigChange {
         if (problem.isNone()) problem = checkLengths(after);
         if (problem.isNone()) problem = checkCordons(resource, before, after);
         if (problem.isNone()) problem = scene.rules().check(resource, before, after);
+        if (problem.isNone()) problem = vet(resource, after, named);
         if (!problem.isNone()) return problem;
         var changed = new TreeMap<String, String>();
         for (String name : named) {
@@ -177,6 +180,12 @@ final class ConfigChange {
                 .withValue(value)));
         if (changed.containsKey(Scene.MIN_ISR)) new EligibleLeaders(scene, records).minimumChanged(resource);
         return Problem.NONE;
+    }
+
+    private Problem vet(ConfigResource resource, Map<String, String> after, Iterable<String> named) {
+        var asked = new TreeMap<String, String>();
+        for (String name : named) asked.put(name, after.get(name));
+        return vetting.configs(resource, asked);
     }
 
     /// Brokers of older versions would not know what it means (KIP-1066), and only a broker knows its

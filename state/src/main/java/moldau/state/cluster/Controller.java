@@ -239,40 +239,54 @@ public final class Controller implements Machine<MetadataRecord> {
     /// @param mayDescribeConfigs whether the answer may list the configs of a topic
     public Decision<MetadataRecord, CreateTopicsResponse> createTopics(
             CreateTopicsRequest request, Predicate<String> mayDescribeConfigs) {
-        return new TopicCreation(scene(), request, mayDescribeConfigs).decide();
+        return createTopics(request, mayDescribeConfigs, Vetting.NONE);
+    }
+
+    public Decision<MetadataRecord, CreateTopicsResponse> createTopics(
+            CreateTopicsRequest request, Predicate<String> mayDescribeConfigs, Vetting vetting) {
+        return new TopicCreation(scene(), request, mayDescribeConfigs, vetting).decide();
     }
 
     public Decision<MetadataRecord, DeleteTopicsResponse> deleteTopics(
             DeleteTopicsRequest request) {
-        return new TopicDeletion(scene()).decide(request);
+        return deleteTopics(request, Vetting.NONE);
+    }
+
+    public Decision<MetadataRecord, DeleteTopicsResponse> deleteTopics(DeleteTopicsRequest request, Vetting vetting) {
+        return new TopicDeletion(scene(), vetting).decide(request);
     }
 
     public Decision<MetadataRecord, CreatePartitionsResponse> createPartitions(
             CreatePartitionsRequest request) {
-        return new PartitionCreation(scene()).decide(request);
+        return createPartitions(request, Vetting.NONE);
+    }
+
+    public Decision<MetadataRecord, CreatePartitionsResponse> createPartitions(
+            CreatePartitionsRequest request, Vetting vetting) {
+        return new PartitionCreation(scene(), vetting).decide(request);
     }
 
     /// As a broker passes it on, which has looked at what only it knows.
     public Decision<MetadataRecord, IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             IncrementalAlterConfigsRequest request) {
-        return incrementalAlterConfigs(request, false);
+        return incrementalAlterConfigs(request, false, Vetting.NONE);
     }
 
     /// @param isDirect no broker has looked at it before
     public Decision<MetadataRecord, IncrementalAlterConfigsResponse> incrementalAlterConfigs(
-            IncrementalAlterConfigsRequest request, boolean isDirect) {
-        return new ConfigChange(scene(), isDirect).decide(request);
+            IncrementalAlterConfigsRequest request, boolean isDirect, Vetting vetting) {
+        return new ConfigChange(scene(), isDirect, vetting).decide(request);
     }
 
     /// As [#incrementalAlterConfigs(IncrementalAlterConfigsRequest)].
     public Decision<MetadataRecord, AlterConfigsResponse> alterConfigs(AlterConfigsRequest request) {
-        return alterConfigs(request, false);
+        return alterConfigs(request, false, Vetting.NONE);
     }
 
     /// @param isDirect no broker has looked at it before
     public Decision<MetadataRecord, AlterConfigsResponse> alterConfigs(
-            AlterConfigsRequest request, boolean isDirect) {
-        return new ConfigChange(scene(), isDirect).decide(request);
+            AlterConfigsRequest request, boolean isDirect, Vetting vetting) {
+        return new ConfigChange(scene(), isDirect, vetting).decide(request);
     }
 
     public Decision<MetadataRecord, BrokerRegistrationResponse> registerBroker(

@@ -12,10 +12,12 @@ import moldau.wire.record.MetadataRecord;
 /// CreatePartitions: topics grow at their end and never shrink.
 final class PartitionCreation {
     private final Scene scene;
+    private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    PartitionCreation(Scene scene) {
+    PartitionCreation(Scene scene, Vetting vetting) {
         this.scene = scene;
+        this.vetting = vetting;
     }
 
     Decision<MetadataRecord, CreatePartitionsResponse> decide(CreatePartitionsRequest request) {
@@ -65,6 +67,8 @@ final class PartitionCreation {
         return switch (assigned) {
             case Assignments.Assigned.Refused(Problem why) -> why;
             case Assignments.Assigned.To(List<Ids> replicas) -> {
+                Problem problem = vetting.partitions(more);
+                if (!problem.isNone()) yield problem;
                 for (int i = 0; i < more; i++) {
                     records.add(Assignments.record(scene, topic.id(), had + i, replicas.get(i)));
                 }

@@ -29,13 +29,15 @@ final class TopicCreation {
     private final Scene scene;
     private final CreateTopicsRequest request;
     private final Predicate<String> mayDescribeConfigs;
+    private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
     TopicCreation(
-            Scene scene, CreateTopicsRequest request, Predicate<String> mayDescribeConfigs) {
+            Scene scene, CreateTopicsRequest request, Predicate<String> mayDescribeConfigs, Vetting vetting) {
         this.scene = scene;
         this.request = request;
         this.mayDescribeConfigs = mayDescribeConfigs;
+        this.vetting = vetting;
     }
 
     Decision<MetadataRecord, CreateTopicsResponse> decide() {
@@ -81,8 +83,18 @@ final class TopicCreation {
             case Assignments.Assigned.Refused(Problem why) ->
                     refused(topic.name(), why.code(), why.message());
             case Assignments.Assigned.To(List<Ids> replicas) ->
-                    created(topic.name(), configs, replicas);
+                    vetted(topic, configs, replicas);
         };
+    }
+
+    private CreateTopicsResponse.Topic vetted(
+            CreateTopicsRequest.Topic topic, Map<String, String> configs, List<Ids> replicas) {
+        List<List<Integer>> chosen = topic.assignments().isEmpty() ? null : replicas.stream().map(Ids::toList).toList();
+        Problem problem = vetting.topic(new Vetting.Draft(
+                topic.name(), replicas.size(), (short) replicas.getFirst().size(), chosen, configs));
+        if (problem.isNone()) problem = vetting.partitions(replicas.size());
+        return problem.isNone()
+                ? created(topic.name(), configs, replicas) : refused(topic.name(), problem.code(), problem.message());
     }
 
     private Problem checkName(String name) {

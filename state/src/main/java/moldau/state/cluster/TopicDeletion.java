@@ -17,13 +17,15 @@ import moldau.wire.record.RemoveTopicRecord;
 /// DeleteTopics, by name or by id.
 final class TopicDeletion {
     private final Scene scene;
+    private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final Map<String, Integer> namesAsked = new HashMap<>();
     private final Map<Uuid, Integer> idsAsked = new HashMap<>();
     private final Set<Uuid> idsOfNames = new HashSet<>();
 
-    TopicDeletion(Scene scene) {
+    TopicDeletion(Scene scene, Vetting vetting) {
         this.scene = scene;
+        this.vetting = vetting;
     }
 
     Decision<MetadataRecord, DeleteTopicsResponse> decide(DeleteTopicsRequest request) {
@@ -94,11 +96,13 @@ final class TopicDeletion {
     }
 
     private DeleteTopicsResponse.Topic delete(TopicImage topic) {
-        records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
+        Problem problem = vetting.partitions(topic.partitionCount());
+        if (problem.isNone()) records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
         return DeleteTopicsResponse.Topic.DEFAULT
                 .withName(topic.name())
                 .withTopicId(topic.id())
-                .withErrorCode(Errors.NONE);
+                .withErrorCode(problem.code())
+                .withErrorMessage(problem.message());
     }
 
     private static DeleteTopicsResponse.Topic result(

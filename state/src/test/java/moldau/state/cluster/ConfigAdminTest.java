@@ -131,11 +131,12 @@ class ConfigAdminTest {
         var replaced = AlterConfigsRequest.DEFAULT.withResources(List.of(new AlterConfigsRequest.Resource(
                 broker.type(), broker.name(), List.of(new AlterConfigsRequest.Config("cordoned.log.dirs", "/b")))));
         assertEquals(Errors.INVALID_CONFIG,
-                stage.ask(it -> it.alterConfigs(replaced, true)).responses().getFirst().errorCode());
+                stage.ask(it -> it.alterConfigs(replaced, true, Vetting.NONE)).responses().getFirst().errorCode());
     }
 
     private short directly(ConfigResource resource, String cordoned) {
-        return stage.ask(it -> it.incrementalAlterConfigs(Requests.set(resource, "cordoned.log.dirs", cordoned), true))
+        return stage.ask(it -> it.incrementalAlterConfigs(
+                        Requests.set(resource, "cordoned.log.dirs", cordoned), true, Vetting.NONE))
                 .responses().getFirst().errorCode();
     }
 

@@ -3,6 +3,7 @@ package moldau.trials.tools;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import moldau.base.metrics.Readings;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
@@ -26,6 +27,11 @@ public final class LoneNode implements AutoCloseable {
 
     public String address() {
         return address(false);
+    }
+
+    /// What it counts, as of now.
+    public Readings readings() {
+        return node.vitals().readings();
     }
 
     /// Where its controller listens.

@@ -19,6 +19,8 @@ public final class Translation {
             case Unreachable stopped when stopped.isInterruption() ->
                     new InterruptException(stopped.getMessage());
             case Refused refused when refused.isByTls() -> new SslAuthenticationException(refused.getMessage());
+            case Refused refused when refused.throttleTimeMs() > 0 ->
+                    new ThrottlingQuotaExceededException(refused.throttleTimeMs(), refused.getMessage());
             case Refused refused -> of(refused.code(), refused.getMessage());
             case Unreachable silent -> new TimeoutException(silent.getMessage());
             default -> new KafkaException(thrown.getMessage());

@@ -1,0 +1,45 @@
+package moldau.base.metrics;
+
+/// The rate and the mean of what was added lately: within the last five to ten seconds. Costs two additions, and
+/// nothing while nothing comes. Not for several threads.
+public final class RecentSum {
+    private static final long HALF_NANOS = 5_000_000_000L;
+
+    /// When the younger half began.
+    private long sinceNanos;
+    private double sum;
+    private long count;
+    private double sumBefore;
+    private long countBefore;
+
+    public RecentSum(long nowNanos) {
+        sinceNanos = nowNanos;
+    }
+
+    public void add(double value, long nowNanos) {
+        turn(nowNanos);
+        sum += value;
+        count++;
+    }
+
+    public double perSecond(long nowNanos) {
+        turn(nowNanos);
+        return (sumBefore + sum) * 1e9 / (HALF_NANOS + Math.max(0, nowNanos - sinceNanos));
+    }
+
+    /// @return 0 if nothing was added lately
+    public double mean(long nowNanos) {
+        turn(nowNanos);
+        return countBefore + count == 0 ? 0 : (sumBefore + sum) / (countBefore + count);
+    }
+
+    private void turn(long nowNanos) {
+        long halves = (nowNanos - sinceNanos) / HALF_NANOS;
+        if (halves <= 0) return;
+        sumBefore = halves == 1 ? sum : 0;
+        countBefore = halves == 1 ? count : 0;
+        sum = 0;
+        count = 0;
+        sinceNanos += halves * HALF_NANOS;
+    }
+}

@@ -1,0 +1,147 @@
+package moldau.broker.connection;
+
+import moldau.base.Clock;
+import moldau.base.Network.Connection;
+import moldau.base.Task;
+import moldau.wire.message.Api;
+
+/// An answer that a connection owes, from the arrival of its request until its last byte is in the kernel. Every
+/// answer passes here, so this is the one place where quotas are settled and their time of throttling is said.
+final class PendingResponse implements Responder {
+    private final Request request;
+    private final ClientConnection client;
+    private final ClientConnections all;
+    private final Clock clock;
+    private final boolean holdsOthers;
+    private boolean answered;
+    private Object[] pieces;
+    private String closeWhy;
+    private Task whenGone;
+    private boolean isBegun;
+    private long begunNanos;
+    private long answeredNanos;
+    private long leftNanos;
+
+    PendingResponse(Request request, ClientConnections all, Clock clock) {
+        this.request = request;
+        this.client = request.client();
+        this.all = all;
+        this.clock = clock;
+        this.holdsOthers = request.api() != Api.PRODUCE || request.bill() != null && request.bill().isOverdrawn();
+    }
+
+    /// Whether no later request may start before this is answered.
+    boolean holdsOthers() {
+        return holdsOthers;
+    }
+
+    boolean isAnswered() {
+        return answered;
+    }
+
+    @Override
+    public void send(Body body) {
+        if (client.isClosed()) return;
+        ResponseWriter responses = all.responses();
+        // While the connection reads, it takes the time itself.
+        boolean isTimed = request.bill() != null && !client.isReading();
+        long beganNanos = isTimed ? clock.nowNanos() : 0;
+        try {
+            responses.write(request, body);
+        } catch (RuntimeException | AssertionError bug) {
+            all.unsayable(request, bug);
+            close("no words for the answer to " + request.api().apiName());
+            return;
+        }
+        if (isTimed) request.bill().worked(clock.nowNanos() - beganNanos);
+        if (request.bill() != null) responses.throttle(settle(responses.bytes(), responses.throttleMs()));
+        answer(responses.take());
+    }
+
+    @Override
+    public void nothing() {
+        if (client.isClosed()) return;
+        if (request.bill() != null) settle(0, 0);
+        answer(null);
+    }
+
+    private int settle(long answerBytes, int saidMs) {
+        int ms = request.bill().settle(answerBytes, saidMs);
+        meters().throttle.add(ms * 1_000_000L);
+        if (ms > 0) client.mute(ms, request.bill());
+        return ms;
+    }
+
+    @Override
+    public void close(String why) {
+        closeWhy = why;
+        if (!client.isClosed()) answer(null);
+    }
+
+    @Override
+    public void whenGone(Task task) {
+        whenGone = task;
+    }
+
+    private void answer(Object[] frame) {
+        assert client.loop().isCurrent() : "answered off the loop";
+        assert !answered : "answered twice: " + request.api();
+        answered = true;
+        pieces = frame;
+        whenGone = null;
+        answeredNanos = clock.nowNanos();
+        begun(answeredNanos);
+        client.flush(answeredNanos);
+    }
+
+    ApiMeters meters() {
+        return all.meters().of(request.api(), request.byFollower());
+    }
+
+    boolean isBegun() {
+        return isBegun;
+    }
+
+    /// Its handler has done what it could at once; only the first call counts.
+    void begun(long nowNanos) {
+        if (isBegun) return;
+        isBegun = true;
+        begunNanos = nowNanos;
+    }
+
+    /// Its turn has come.
+    ///
+    /// @return whether there are bytes, which are now on their way: [#count] is due when they are in the kernel
+    boolean leave(Connection connection, long nowNanos) {
+        leftNanos = nowNanos;
+        if (pieces == null) {
+            count(nowNanos);
+            return false;
+        }
+        ResponseWriter.send(pieces, connection);
+        pieces = null;
+        return true;
+    }
+
+    /// Why the connection is to be closed in place of an answer; null if it is not.
+    String closeWhy() {
+        return closeWhy;
+    }
+
+    void count(long sentNanos) {
+        ApiMeters meters = meters();
+        meters.local.add(begunNanos - request.arrivedNanos());
+        meters.remote.add(answeredNanos - begunNanos);
+        meters.turn.add(leftNanos - answeredNanos);
+        meters.sending.add(sentNanos - leftNanos);
+        meters.total.add(sentNanos - request.arrivedNanos());
+    }
+
+    /// The client has gone.
+    void drop() {
+        if (pieces != null) ResponseWriter.release(pieces);
+        pieces = null;
+        if (whenGone != null) whenGone.run();
+        whenGone = null;
+    }
+}

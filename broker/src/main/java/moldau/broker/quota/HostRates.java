@@ -1,0 +1,58 @@
+package moldau.broker.quota;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import moldau.base.Clock;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.base.metrics.RecentSum;
+
+/// How fast each address may open connections: the quota `connection_creation_rate` (KIP-612). Those that are turned
+/// away cost nothing, so an address that comes too often still gets its rate. On the loop that accepts.
+public final class HostRates {
+    private static final Metric HELD = Metric.attribute(
+            "kafka.server", "socket-server-metrics", "ip-connection-accept-throttle-time",
+            "Mean milliseconds for which connections over the rate of their address were held, and then closed");
+    private static final long SECOND = 1_000_000_000L;
+
+    private final ClientQuotas quotas;
+    private final Clock clock;
+    private final UnaryOperator<Map<String, Integer>> byAddress;
+    private final QuotaBuckets buckets;
+    private final Map<String, RecentSum> heldMs = new TreeMap<>();
+
+    /// @param byAddress gives for rates by address or name those by address
+    public HostRates(ClientQuotas quotas, UnaryOperator<Map<String, Integer>> byAddress) {
+        this.quotas = quotas;
+        this.clock = quotas.clock();
+        this.byAddress = byAddress;
+        this.buckets = new QuotaBuckets(quotas.burstSeconds(), clock.nowNanos());
+    }
+
+    /// Somebody has come from an address.
+    ///
+    /// @return 0 if they may stay; else how long to leave them unserved before they are closed
+    public long refusalNanos(String listener, String address) {
+        StoredQuotas stored = quotas.stored();
+        Integer own = byAddress.apply(stored.byHost()).get(address);
+        Integer rate = own != null ? own : stored.ofOtherHosts();
+        if (rate == null) return 0;
+        long now = clock.nowNanos();
+        if (buckets.of(new QuotaRules.Grant(List.of("ip", address), rate), now).takeIfLeft(now)) return 0;
+        long nanos = Math.max(1, SECOND / Math.max(1, rate));
+        synchronized (heldMs) {
+            heldMs.computeIfAbsent(listener, _ -> new RecentSum(now)).add(nanos / 1e6, now);
+        }
+        return nanos;
+    }
+
+    /// On any thread.
+    public void tell(Readings to) {
+        long now = clock.nowNanos();
+        synchronized (heldMs) {
+            heldMs.forEach((listener, ms) -> to.value(HELD, ms.mean(now), "listener", listener));
+        }
+    }
+}

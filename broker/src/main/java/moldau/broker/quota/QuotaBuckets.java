@@ -1,0 +1,59 @@
+package moldau.broker.quota;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/// The buckets of one kind of quota, by their tags. Clients choose their own names, so there is a limit to how many
+/// and how long. Shared by loops.
+final class QuotaBuckets {
+    /// Beyond so many that are in use at once, newcomers share one.
+    static final int BUCKETS_MAX = 50_000;
+    /// Names that begin with the same so many characters share one.
+    static final int TAG_CHARS_MAX = 512;
+
+    private static final List<String> OVERFLOW = List.of("overflow", "true");
+    private static final long SECOND = 1_000_000_000L;
+    /// So long the metrics of who has fallen silent stay.
+    private static final long IDLE_NANOS = 3_600 * SECOND;
+
+    private final Map<List<String>, QuotaBucket> all = new ConcurrentHashMap<>();
+    private final double burstSeconds;
+    private long sweptNanos;
+
+    QuotaBuckets(double burstSeconds, long nowNanos) {
+        this.burstSeconds = burstSeconds;
+        this.sweptNanos = nowNanos - SECOND;
+    }
+
+    QuotaBucket of(QuotaRules.Grant grant, long nowNanos) {
+        QuotaBucket known = all.get(grant.tags());
+        return (known != null ? known : begin(grant, nowNanos)).limit(grant.perSecond(), nowNanos);
+    }
+
+    private synchronized QuotaBucket begin(QuotaRules.Grant grant, long nowNanos) {
+        List<String> tags = grant.tags().stream()
+                .map(each -> each.length() > TAG_CHARS_MAX ? each.substring(0, TAG_CHARS_MAX) : each).toList();
+        boolean isFull = all.size() >= BUCKETS_MAX;
+        if (nowNanos - sweptNanos >= (isFull ? SECOND : IDLE_NANOS)) sweep(isFull ? 0 : IDLE_NANOS, nowNanos);
+        return all.computeIfAbsent(all.size() >= BUCKETS_MAX && !all.containsKey(tags) ? OVERFLOW : tags,
+                _ -> new QuotaBucket(grant.perSecond(), burstSeconds, nowNanos));
+    }
+
+    private synchronized void sweep(long idleNanos, long nowNanos) {
+        sweptNanos = nowNanos;
+        all.values().removeIf(each -> each.isSpare(idleNanos, nowNanos));
+    }
+
+    /// Those that were used within the last hour.
+    void each(long nowNanos, BiConsumer<List<String>, QuotaBucket> to) {
+        all.values().removeIf(each -> each.isSpare(IDLE_NANOS, nowNanos));
+        all.forEach(to);
+    }
+
+    /// Forgets all debts and savings.
+    void clear() {
+        all.clear();
+    }
+}

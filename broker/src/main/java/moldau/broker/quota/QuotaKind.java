@@ -1,0 +1,35 @@
+package moldau.broker.quota;
+
+import moldau.base.metrics.Metric;
+
+/// What a quota of users and clients limits.
+public enum QuotaKind {
+    /// Bytes of Produce requests.
+    PRODUCE("producer_byte_rate", "Produce", "byte-rate", "Bytes written in a second"),
+    /// Bytes of the answers to Fetch and ShareFetch.
+    FETCH("consumer_byte_rate", "Fetch", "byte-rate", "Bytes read in a second"),
+    /// The time of loops, in hundredths of a second: so a rate is a percentage of one loop.
+    REQUEST("request_percentage", "Request", "request-time", "Percent of one loop's time that was used"),
+    /// Partitions made and deleted.
+    CONTROLLER_MUTATION("controller_mutation_rate", "ControllerMutation", "mutation-rate",
+            "Partitions made and deleted in a second");
+
+    private static final String DOMAIN = "kafka.server";
+
+    final String key;
+    final Metric rate;
+    final Metric throttle;
+    final Metric muted;
+
+    QuotaKind(String key, String type, String rate, String help) {
+        this.key = key;
+        this.rate = Metric.attribute(DOMAIN, type, rate, help);
+        this.throttle = Metric.attribute(DOMAIN, type, "throttle-time", "Mean milliseconds of throttling");
+        this.muted = Metric.attribute(DOMAIN, type, "queue-size", "Connections that this kind of quota has muted");
+    }
+
+    /// As AlterClientQuotas calls it.
+    public String key() {
+        return key;
+    }
+}

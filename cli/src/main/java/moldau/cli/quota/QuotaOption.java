@@ -1,0 +1,74 @@
+package moldau.cli.quota;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.cli.terminal.Failure;
+
+/// The five quotas, as the command line calls them and as Kafka does.
+enum QuotaOption {
+    PRODUCE("producer_byte_rate", "size", "bytes written in a second, on each broker: 500kB, 10MB, 8MiB"),
+    CONSUME("consumer_byte_rate", "size", "bytes read in a second, on each broker"),
+    TIME("request_percentage", "percent", "of the time of one loop, on each broker"),
+    PARTITIONS("controller_mutation_rate", "number", "partitions made or deleted in a second"),
+    CONNECTIONS("connection_creation_rate", "number", "new connections of an ip in a second, on each broker");
+
+    private static final Pattern NUMBER = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)%?");
+    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,18}(?:\\.\\d{1,9})?) ?(?:([kmg])(i)?)?b?(?:/s)?");
+    private static final String STEPS = "kMG";
+
+    final String key;
+    final String argument;
+    final String purpose;
+
+    QuotaOption(String key, String argument, String purpose) {
+        this.key = key;
+        this.argument = argument;
+        this.purpose = purpose;
+    }
+
+    String option() {
+        return "--" + word();
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    private boolean isBytes() {
+        return this == PRODUCE || this == CONSUME;
+    }
+
+    /// @throws Failure if it is no such amount
+    double read(String text) {
+        Matcher parts = (isBytes() ? SIZE : NUMBER).matcher(text);
+        double value = !parts.matches() || text.endsWith("%") && this != TIME ? 0 : Double.parseDouble(parts.group(1));
+        if (value > 0 && isBytes()) {
+            int step = parts.group(2) == null ? 0 : "kmg".indexOf(parts.group(2).toLowerCase(Locale.ROOT)) + 1;
+            value = Math.rint(value * Math.pow(parts.group(3) == null ? 1_000 : 1_024, step));
+        }
+        if (value > 0 && (this != CONNECTIONS || value == Math.rint(value))) return value;
+        throw Failure.usage(option() + " takes " + (isBytes() ? "a size such as 10MB"
+                : this == CONNECTIONS ? "a whole number" : "a number") + " above 0, not '" + text + "'")
+                .hint("for no limit", "moldau quota rm ... " + option());
+    }
+
+    /// Exact, in the largest unit that keeps it so.
+    String show(double value) {
+        if (!isBytes()) return exact(value).toPlainString() + (this == TIME ? " %" : "/s");
+        for (int step = STEPS.length(); step > 0; step--) {
+            for (int base : new int[] {1_000, 1_024}) {
+                double unit = Math.pow(base, step);
+                if (value % unit != 0) continue;
+                return exact(value / unit).toPlainString() + " " + STEPS.charAt(step - 1)
+                        + (base == 1_000 ? "B/s" : "iB/s");
+            }
+        }
+        return exact(value).toPlainString() + " B/s";
+    }
+
+    static BigDecimal exact(double value) {
+        return BigDecimal.valueOf(Math.min(value, Double.MAX_VALUE)).stripTrailingZeros();
+    }
+}
