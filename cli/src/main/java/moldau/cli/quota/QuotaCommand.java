@@ -27,7 +27,7 @@ import moldau.wire.message.DescribeClientQuotasResponse;
 /// `moldau quota ls|set|rm|explain`.
 public final class QuotaCommand {
     private static final List<String> VERBS = List.of("ls", "set", "rm", "explain");
-    private static final String WHOM = " [user NAME] [client NAME] | ip ADDRESS";
+    private static final String WHOM = " user|client|ip NAME [client NAME]";
 
     private QuotaCommand() {}
 
