@@ -157,7 +157,7 @@ public final class MockTask implements StoreContext {
 
     @Override
     public void origin(RecordContext other) {
-        origin = (RecordOrigin) other;
+        origin = RecordOrigin.of(other);
     }
 
     @Override

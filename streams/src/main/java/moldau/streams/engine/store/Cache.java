@@ -1,18 +1,44 @@
 package moldau.streams.engine.store;
 
-/// Memory for changes that stores hold back, shared by the tasks of one thread. When it is full,
-/// the store that wrote last gives up its oldest entries.
+import java.util.ArrayList;
+import java.util.List;
+
+/// Memory for what stores hold back or remember, shared by the tasks of one thread. When it is full, the store that
+/// has most gives up what it merely remembers. If none can, the store that wrote last lets its changes go on.
+///
+/// Buffers of `suppress` have no limit here, but under a bound for all memory they take their room from the stores.
 public final class Cache {
+    private static final int SPARE_BYTES_MAX = 512 << 10;
+    /// A store gives up this part of the cache at a time, so that it is not looked for with each change.
+    private static final int STEPS = 256;
+
+    final PackedPages.Spares spares = new PackedPages.Spares(SPARE_BYTES_MAX);
+    private final List<CachedEntries> members = new ArrayList<>();
     private volatile long bytesMax;
+    private volatile long roomMax = Long.MAX_VALUE;
     private long bytes;
+    private long suppressedBytes;
 
     public Cache(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /// Takes effect with the next change that is held back. Callable from any thread.
+    /// Takes effect with the next change that is held back. Callable from any thread, as is [#bound].
     public void resize(long newBytesMax) {
         bytesMax = newBytesMax;
+    }
+
+    /// @param newRoomMax what stores and buffers of `suppress` may take together
+    public void bound(long newRoomMax) {
+        roomMax = newRoomMax;
+    }
+
+    void join(CachedEntries member) {
+        members.add(member);
+    }
+
+    void leave(CachedEntries member) {
+        members.remove(member);
     }
 
     void add(long more) {
@@ -20,12 +46,48 @@ public final class Cache {
         assert bytes >= 0 : "the cache gave back more than it took: " + bytes;
     }
 
-    boolean isFull() {
-        return bytes > bytesMax;
+    /// Counts what a buffer of `suppress` takes more, or less.
+    public void addSuppressed(long more) {
+        suppressedBytes += more;
+        assert suppressedBytes >= 0 : "buffers gave back more than they took: " + suppressedBytes;
+        if (more > 0) makeRoom();
     }
 
-    /// Bytes held now.
+    /// Whether buffers of `suppress` alone take more than the bound leaves them.
+    public boolean isOverrun() {
+        return suppressedBytes > roomMax;
+    }
+
+    private long limit() {
+        return Math.max(0, Math.min(bytesMax, roomMax - suppressedBytes));
+    }
+
+    boolean isOff() {
+        return limit() == 0;
+    }
+
+    /// Has stores give up what can go without a trace, until all fits.
+    ///
+    /// @return false if the rest are changes that wait, and too many
+    boolean makeRoom() {
+        long limit = limit();
+        while (bytes > limit) {
+            CachedEntries largest = null;
+            for (CachedEntries each : members) {
+                if ((largest == null || each.bytes() > largest.bytes()) && each.canShrink()) largest = each;
+            }
+            if (largest == null) return false;
+            largest.shrink(bytes - limit + limit / STEPS);
+        }
+        return true;
+    }
+
+    /// Bytes that stores hold now. Other threads may see the number late.
     public long bytes() {
         return bytes;
+    }
+
+    public long suppressedBytes() {
+        return suppressedBytes;
     }
 }

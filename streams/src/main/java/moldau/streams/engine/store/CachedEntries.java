@@ -1,35 +1,77 @@
 package moldau.streams.engine.store;
 
-import java.lang.invoke.VarHandle;
+import static moldau.streams.engine.store.PackedPages.NOWHERE;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableSet;
+import java.util.NoSuchElementException;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.processor.RecordContext;
-import moldau.streams.processor.StateStore;
 
-/// The entries of one store in a [Cache]: the last value of each key that was written, until it
-/// goes on.
+/// The entries of one store in a [Cache]: the last value of each key that was written, until it goes on and for as
+/// long as there is room after that, and copies of what was read. The oldest go first.
+///
+/// The task's thread writes; any may read. The monitor guards the entries, and is not held while one goes on.
 final class CachedEntries {
-    /// What an entry takes beside its key and value, roughly.
-    private static final int ENTRY_BYTES = 96;
+    /// What [#read] gives for a key of which nothing is known.
+    static final byte[] UNKNOWN = {};
 
-    private final Indexed<Entry> entries;
-    private final Entry recent = new Entry(null);
-    private final Entry dirty = new Entry(null);
+    /// What an entry takes in the order of keys, roughly.
+    private static final int SORTED_BYTES = 104;
+    /// Less waste is not worth compacting for while there is room.
+    private static final int WASTE_BYTES_MIN = 64 << 10;
+    /// Marks. The change waits to go on, and its note is its origin.
+    private static final int DIRTY = 1;
+    /// It was only looked at, and not changed since.
+    private static final int COPY = 2;
+    private static final int BELOW_SHIFT = 2;
+    private static final Below[] BELOWS = Below.values();
+
+    private final PackedEntries entries;
+    private final PackedOrigin origins = new PackedOrigin();
+    private final Keyed keyed;
     private final Cache cache;
     private final StoreMeters meters;
     private final Drain drain;
-    /// The store that they go on to; null if it is the program's own.
-    private final ManagedStore below;
-    /// The entry found last: most changes follow a look at the same key.
-    private Entry last;
+    private final LongSupplier latestBelow;
+    /// Null until somebody asks for a range: most stores are never asked for one.
+    private NavigableSet<Bytes> sorted;
+    /// No entry before it is dirty.
+    private int firstDirty = NOWHERE;
+    /// Notes of entries that have gone on.
+    private long staleNotes;
+    /// All that the store below has of later times is here, too.
+    private long unknownUntil = Long.MAX_VALUE;
+    /// What the cache was last told.
+    private long bytes;
+    /// Entries keep their positions meanwhile.
+    private boolean isFlushing;
+
+    /// What keys are.
+    enum Keyed {
+        PLAIN(0),
+        WINDOWS(WindowKey.SUFFIX_BYTES),
+        SESSIONS(SessionKey.SUFFIX_BYTES);
+
+        /// The suffix begins with the time by which the store below keeps the entry.
+        private final int suffixBytes;
+
+        Keyed(int suffixBytes) {
+            this.suffixBytes = suffixBytes;
+        }
+    }
 
     /// Takes entries that go on.
     interface Drain {
         /// @param value null deletes
+        /// @param origin borrowed until this returns
         /// @param below whether the store below has the key
         void drained(Bytes key, byte[] value, RecordContext origin, Below below);
     }
@@ -41,199 +83,305 @@ final class CachedEntries {
         PRESENT
     }
 
-    /// A member of two rings: by last use, and by last change if it waits to go on.
-    static final class Entry {
-        final Bytes key;
-        byte[] value;
-        RecordContext origin;
-        Below below = Below.UNKNOWN;
-        /// It was only looked at, and not changed since.
-        private boolean isCopy;
-        private Entry older = this;
-        private Entry newer = this;
-        private Entry dirtyBefore = this;
-        private Entry dirtyAfter = this;
-        private boolean gone;
+    /// One of a key's sessions.
+    ///
+    /// @param value null if it was deleted
+    record Session(long start, long end, byte[] value, boolean isCopy) {}
 
-        private Entry(Bytes key) {
-            this.key = key;
-        }
-
-        boolean isCopy() {
-            return isCopy;
-        }
-
-        private boolean isDirty() {
-            return dirtyAfter != this;
-        }
-
-        private long bytes() {
-            return ENTRY_BYTES + key.get().length + (value == null ? 0 : value.length);
-        }
-
-        private void use(Entry recent) {
-            unuse();
-            older = recent.older;
-            newer = recent;
-            older.newer = this;
-            recent.older = this;
-        }
-
-        private void unuse() {
-            older.newer = newer;
-            newer.older = older;
-            older = this;
-            newer = this;
-        }
-
-        private void soil(Entry dirty) {
-            clean();
-            dirtyBefore = dirty.dirtyBefore;
-            dirtyAfter = dirty;
-            dirtyBefore.dirtyAfter = this;
-            dirty.dirtyBefore = this;
-        }
-
-        private void clean() {
-            dirtyBefore.dirtyAfter = dirtyAfter;
-            dirtyAfter.dirtyBefore = dirtyBefore;
-            dirtyBefore = this;
-            dirtyAfter = this;
-        }
-    }
-
-    CachedEntries(StoreContext context, Drain drain, StateStore below) {
-        this(context, drain, below, new Index<>());
-    }
-
-    /// @param below where the drain leads to
-    /// @param entries empty
-    CachedEntries(StoreContext context, Drain drain, StateStore below, Indexed<Entry> entries) {
-        this.below = below instanceof ManagedStore managed ? managed : null;
-        this.entries = entries;
+    /// @param latestBelow a time after which the store below has nothing; the largest number if that is not known
+    CachedEntries(StoreContext context, String store, Keyed keyed, Drain drain, LongSupplier latestBelow) {
         this.cache = context.cache();
-        this.meters = context.meters(below.name());
-        meters.hasCache(context.taskId());
+        this.entries = new PackedEntries(cache.spares, keyed == Keyed.SESSIONS ? keyed.suffixBytes : 0);
+        this.keyed = keyed;
         this.drain = drain;
+        this.latestBelow = latestBelow;
+        this.meters = context.meters(store);
+        meters.hasCache(context.taskId());
     }
 
-    /// The entry, whose value is null if the key was deleted; null if nothing is known of the key.
-    Entry get(Bytes key) {
-        Entry known = last;
-        if (known != null && !known.gone && known.key.equals(key)) return known;
-        Entry found = entries.get(key);
-        if (found != null) last = found;
-        return found;
+    /// @return null if the store has nothing for the key; [#UNKNOWN] if the store below has to be asked
+    synchronized byte[] read(Bytes key) {
+        boolean isHere = entries.find(key.get());
+        meters.cacheRead(isHere);
+        if (isHere) return entries.value();
+        boolean isAbsent = keyed != Keyed.PLAIN
+                && hasAllFrom(Longs.at(key.get(), key.get().length - keyed.suffixBytes));
+        return isAbsent ? null : UNKNOWN;
     }
 
-    /// As above, for a reader of the store.
-    Entry read(Bytes key) {
-        Entry entry = get(key);
-        meters.cacheRead(entry != null);
-        return entry;
+    /// Whether all is here that the store has of this time and later. So it mostly is for the times that records
+    /// have, and a new window costs no look at the disk.
+    synchronized boolean hasAllFrom(long time) {
+        return time > unknownUntil;
     }
 
     /// Holds a change back.
-    void put(Bytes key, byte[] value, RecordContext origin) {
-        put(key, value, origin, Below.UNKNOWN);
-    }
-
+    ///
     /// @param below of a key that has no entry yet
     void put(Bytes key, byte[] value, RecordContext origin, Below below) {
-        Entry entry = set(key, value, below);
-        entry.isCopy = false;
-        entry.origin = origin;
-        entry.soil(dirty);
-        evict();
+        synchronized (this) {
+            int noteLength = origins.write(origin);
+            boolean isHere = entries.find(key.get());
+            set(key, isHere, value, noteLength, DIRTY | (isHere ? below() : below).ordinal() << BELOW_SHIFT);
+            if (firstDirty == NOWHERE) firstDirty = entries.position();
+            if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
+            settle();
+        }
+        while (!makeRoom() && flush()) {
+            // What has gone on can be given up.
+        }
     }
 
-    /// Keeps what the store below has.
-    void copy(Bytes key, byte[] value) {
-        set(key, value, Below.PRESENT).isCopy = true;
+    private boolean makeRoom() {
+        while (entries.isCrowded() && canShrink()) shrink(WASTE_BYTES_MIN);
+        return cache.makeRoom() && !entries.isCrowded();
+    }
+
+    /// Whether there is room for copies. It is made without letting any change go on.
+    boolean takesCopies() {
+        return !cache.isOff() && makeRoom();
+    }
+
+    /// Keeps what the store below has, in place of an earlier copy but of no change.
+    ///
+    /// @param value null if it has nothing
+    synchronized void copy(Bytes key, byte[] value) {
+        boolean isHere = entries.find(key.get());
+        if (isHere && (entries.marks() & COPY) == 0) return;
+        set(key, isHere, value, 0, COPY | (value == null ? Below.ABSENT : Below.PRESENT).ordinal() << BELOW_SHIFT);
+        settle();
+    }
+
+    private void set(Bytes key, boolean isHere, byte[] value, int noteLength, int marks) {
+        if (isHere) {
+            forgetNote();
+        } else {
+            // While there is no entry the store may be changed behind the cache, as when it is restored.
+            if (entries.count() == 0) unknownUntil = latestBelow.getAsLong();
+            if (sorted != null) sorted.add(Bytes.wrap(key.get().clone()));
+        }
+        entries.put(key.get(), value, origins.written(), noteLength, marks, !isFlushing);
+    }
+
+    private Below below() {
+        return BELOWS[entries.marks() >> BELOW_SHIFT];
+    }
+
+    private boolean isDirty() {
+        return !entries.isGone() && (entries.marks() & DIRTY) != 0;
+    }
+
+    /// The entry in hand is about to be waste as a whole.
+    private void forgetNote() {
+        if (!isDirty()) staleNotes -= entries.noteLength();
     }
 
     /// Forgets a key that nobody below has heard of.
     ///
     /// @return false if it has to be deleted below
-    boolean drop(Bytes key) {
-        Entry entry = get(key);
-        if (entry == null || entry.below != Below.ABSENT) return false;
-        forget(entry);
+    synchronized boolean drop(Bytes key) {
+        if (!entries.find(key.get()) || below() != Below.ABSENT) return false;
+        remove();
+        settle();
         return true;
     }
 
-    private Entry set(Bytes key, byte[] value, Below below) {
-        Entry entry = get(key);
-        if (entry == null) {
-            entry = new Entry(key);
-            entry.value = value;
-            entry.below = below;
-            entries.put(key, entry);
-        } else {
-            cache.add(-entry.bytes());
-            // Other threads must not see the array before its content.
-            VarHandle.releaseFence();
-            entry.value = value;
-        }
-        cache.add(entry.bytes());
-        entry.use(recent);
-        return entry;
+    private void remove() {
+        forgetNote();
+        if (sorted != null) sorted.remove(Bytes.wrap(entries.key()));
+        entries.remove();
+        if (entries.count() == 0) unknownUntil = Long.MAX_VALUE;
     }
 
+    private long waste() {
+        return entries.waste() + staleNotes;
+    }
+
+    private void compact() {
+        firstDirty = entries.compact(DIRTY);
+        staleNotes = 0;
+    }
+
+    private void settle() {
+        long now = entries.bytes() + (sorted == null ? 0 : (long) entries.count() * SORTED_BYTES);
+        if (bytes == 0 && now > 0) cache.join(this);
+        if (bytes > 0 && now == 0) cache.leave(this);
+        cache.add(now - bytes);
+        bytes = now;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /// Whether it can give something up without letting a change go on.
+    synchronized boolean canShrink() {
+        if (isFlushing || entries.first() == NOWHERE) return false;
+        entries.look(entries.first());
+        return !isDirty() || isWasteful();
+    }
+
+    private boolean isWasteful() {
+        return waste() > entries.bytes() / 4;
+    }
+
+    /// Gives up waste, or else the oldest entries up to the first change that waits.
+    synchronized void shrink(long wantedBytes) {
+        long target = entries.bytes() - wantedBytes;
+        if (isWasteful()) compact();
+        while (entries.bytes() > target && entries.first() != NOWHERE) {
+            int first = entries.first();
+            entries.look(first);
+            if (isDirty()) break;
+            if (first == firstDirty) firstDirty = entries.next();
+            if (!entries.isGone()) {
+                evict();
+                entries.look(first);
+            }
+            entries.giveBack();
+        }
+        settle();
+    }
+
+    /// What goes for want of room is known only below from now on.
     private void evict() {
-        while (cache.isFull() && recent.newer != recent) {
-            Entry oldest = recent.newer;
-            if (oldest.isDirty()) flush();
-            if (recent.newer == oldest) forget(oldest);
-        }
-    }
-
-    private void forget(Entry entry) {
-        assert !entry.gone : "an entry leaves the cache twice";
-        cache.add(-entry.bytes());
-        entry.unuse();
-        entry.clean();
-        entry.gone = true;
-        entries.remove(entry.key);
+        boolean isLoss = keyed != Keyed.PLAIN && entries.hasValue();
+        if (isLoss) unknownUntil = Math.max(unknownUntil, entries.numberInKey(keyed.suffixBytes));
+        byte[] session = isLoss && keyed == Keyed.SESSIONS ? entries.key() : null;
+        remove();
+        if (session != null && entries.find(SessionKey.ofAll(session))) remove();
     }
 
     /// Lets all changes go on, by their last update. What they cause may be held back anew.
     ///
     /// @return false if there were none
     boolean flush() {
-        List<Entry> leaving = new ArrayList<>();
-        while (dirty.dirtyAfter != dirty) {
-            Entry entry = dirty.dirtyAfter;
-            entry.clean();
-            leaving.add(entry);
+        int at;
+        int until;
+        synchronized (this) {
+            if (isFlushing || firstDirty == NOWHERE) return false;
+            isFlushing = true;
+            at = firstDirty;
+            until = entries.last();
         }
-        if (leaving.isEmpty()) return false;
-        if (below != null) below.gather();
         try {
-            for (Entry entry : leaving) drain(entry);
+            for (; at != until; at = firstDirty) drain(at);
+            drain(until);
         } finally {
-            if (below != null) below.apply();
+            synchronized (this) {
+                isFlushing = false;
+                settle();
+            }
         }
-        for (Entry entry : leaving) if (entry.value == null && !entry.isDirty() && !entry.gone) forget(entry);
         return true;
     }
 
-    private void drain(Entry entry) {
-        // Changed again while others went on: its turn comes with the next flush.
-        if (entry.isDirty() || entry.gone) return;
-        Below before = entry.below;
-        // What is deleted may still be read below until all are through.
-        entry.below = entry.value == null ? Below.UNKNOWN : Below.PRESENT;
-        drain.drained(entry.key, entry.value, entry.origin, before);
+    /// Lets an entry go on if it is dirty; [#firstDirty] is the next then.
+    private void drain(int at) {
+        Bytes key;
+        byte[] value;
+        Below before;
+        RecordContext origin;
+        synchronized (this) {
+            entries.look(at);
+            firstDirty = entries.next();
+            if (!isDirty()) return;
+            key = Bytes.wrap(entries.key());
+            value = entries.value();
+            before = below();
+            origin = origins.read(entries.page(), entries.noteAt());
+            staleNotes += entries.noteLength();
+            entries.marks((value == null ? Below.UNKNOWN : Below.PRESENT).ordinal() << BELOW_SHIFT);
+        }
+        drain.drained(key, value, origin, before);
+        if (value == null) {
+            synchronized (this) {
+                entries.look(at);
+                if (!entries.isGone()) remove();
+            }
+        }
     }
 
-    /// Entries between both keys, deleted ones too.
-    Iterator<Map.Entry<Bytes, Entry>> range(
-            Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        return entries.range(from, to, toIncluded, backwards);
+    /// The sessions of a key, deleted ones too, by their end and start.
+    synchronized List<Session> sessions(Bytes key) {
+        List<Session> found = new ArrayList<>(2);
+        for (boolean isFirst = true; entries.findRelative(key.get(), isFirst); isFirst = false) {
+            found.add(new Session(entries.numberInKey(Long.BYTES), entries.numberInKey(SessionKey.SUFFIX_BYTES),
+                    entries.value(), (entries.marks() & COPY) != 0));
+        }
+        if (found.size() > 1) {
+            found.sort((one, other) -> one.end != other.end ? Long.compare(one.end, other.end)
+                    : Long.compare(one.start, other.start));
+        }
+        return found;
     }
 
-    void clear() {
-        while (recent.newer != recent) forget(recent.newer);
+    /// Changes whose keys are wanted, in no order. The value of a deleted key is null.
+    synchronized List<KeyValue<byte[], byte[]>> changes(Predicate<byte[]> wanted) {
+        List<KeyValue<byte[], byte[]>> found = new ArrayList<>();
+        for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
+            entries.look(at);
+            if (entries.isGone() || (entries.marks() & COPY) != 0) continue;
+            byte[] key = entries.key();
+            if (wanted.test(key)) found.add(new KeyValue<>(key, entries.value()));
+        }
+        return found;
+    }
+
+    /// Changes between both keys, as they are when the iterator comes to them. The value of a deleted key is null.
+    ///
+    /// @param from included; null is no bound
+    /// @param to null is no bound
+    synchronized Iterator<KeyValue<Bytes, byte[]>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (sorted == null) {
+            sorted = new ConcurrentSkipListSet<>();
+            for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
+                entries.look(at);
+                if (!entries.isGone()) sorted.add(Bytes.wrap(entries.key()));
+            }
+        }
+        NavigableSet<Bytes> part = sorted;
+        if (from != null) part = part.tailSet(from, true);
+        if (to != null) part = part.headSet(to, toIncluded);
+        return new InOrder(backwards ? part.descendingIterator() : part.iterator());
+    }
+
+    private final class InOrder implements Iterator<KeyValue<Bytes, byte[]>> {
+        private final Iterator<Bytes> keys;
+        private KeyValue<Bytes, byte[]> next;
+
+        InOrder(Iterator<Bytes> keys) {
+            this.keys = keys;
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (next == null && keys.hasNext()) {
+                Bytes key = keys.next();
+                synchronized (CachedEntries.this) {
+                    boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
+                    if (isChange) next = new KeyValue<>(key, entries.value());
+                }
+            }
+            return next != null;
+        }
+
+        @Override
+        public KeyValue<Bytes, byte[]> next() {
+            if (!hasNext()) throw new NoSuchElementException();
+            KeyValue<Bytes, byte[]> taken = next;
+            next = null;
+            return taken;
+        }
+    }
+
+    synchronized void clear() {
+        assert !isFlushing : "a store is closed by what its cache lets go on";
+        entries.clear();
+        sorted = null;
+        firstDirty = NOWHERE;
+        staleNotes = 0;
+        unknownUntil = Long.MAX_VALUE;
+        settle();
     }
 }

@@ -126,6 +126,11 @@ final class DiskSegments implements Durable {
         return segment;
     }
 
+    /// The last time that the last database is for; -1 if there is none.
+    long latest() {
+        return segments.isEmpty() ? -1 : Times.sum(segments.lastKey() * segmentMs, segmentMs - 1);
+    }
+
     /// The database that has entries of this time; null if there is none.
     DiskBase find(long time) {
         return time < live() ? null : segments.get(Math.floorDiv(time, segmentMs));

@@ -79,6 +79,11 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
                 byTime ? TimeFirst.session(session) : SessionKey.of(session).get());
     }
 
+    /// A time after which it has nothing.
+    long latest() {
+        return segments.latest();
+    }
+
     /// Whether a session that ended then is not too old to be found.
     boolean shows(long end) {
         return end >= segments.live();

@@ -72,6 +72,11 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
         if (context != null) context.advance(segments.progress());
     }
 
+    /// A time after which it has nothing.
+    long latest() {
+        return segments.latest();
+    }
+
     @Override
     public byte[] fetch(Bytes key, long time) {
         Objects.requireNonNull(key, "key is null");

@@ -9,17 +9,16 @@ import moldau.client.common.utils.Bytes;
 
 /// Bytes to values, in memory: a hash map until somebody asks for an order, then also a sorted one.
 /// One thread writes, others may read; their ranges see changes or not.
-final class Index<V> implements Indexed<V> {
+final class Index<V> {
     private final ConcurrentHashMap<Bytes, V> byHash = new ConcurrentHashMap<>();
     private volatile ConcurrentSkipListMap<Bytes, V> sorted;
 
-    @Override
-    public V get(Bytes key) {
+    V get(Bytes key) {
         return byHash.get(key);
     }
 
-    @Override
-    public V put(Bytes key, V value) {
+    /// @return the value before, or null
+    V put(Bytes key, V value) {
         if (sorted == null) {
             synchronized (this) {
                 if (sorted == null) return byHash.put(key, value);
@@ -29,8 +28,8 @@ final class Index<V> implements Indexed<V> {
         return byHash.put(key, value);
     }
 
-    @Override
-    public V remove(Bytes key) {
+    /// @return the value before, or null
+    V remove(Bytes key) {
         if (sorted == null) {
             synchronized (this) {
                 if (sorted == null) return byHash.remove(key);
@@ -49,8 +48,11 @@ final class Index<V> implements Indexed<V> {
         if (sorted != null) sorted.clear();
     }
 
-    @Override
-    public Iterator<Map.Entry<Bytes, V>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+    /// Entries between both keys.
+    ///
+    /// @param from included; null is no bound
+    /// @param to null is no bound
+    Iterator<Map.Entry<Bytes, V>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         ConcurrentNavigableMap<Bytes, V> part = sorted();
         if (from != null) part = part.tailMap(from, true);
         if (to != null) part = part.headMap(to, toIncluded);

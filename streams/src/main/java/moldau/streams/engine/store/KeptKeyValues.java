@@ -1,7 +1,6 @@
 package moldau.streams.engine.store;
 
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import moldau.client.TopicPartition;
@@ -41,7 +40,10 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;
-        if (caching) held = new CachedEntries(this.context, this::drained, inner);
+        if (caching) {
+            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.PLAIN, this::drained,
+                    () -> Long.MAX_VALUE);
+        }
         inner.init(context, root);
         if (logging && inner instanceof RecentKeyValues recent) {
             recent.onForgotten(key -> log(key, null));
@@ -60,7 +62,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
         RecordContext before = context.origin();
         context.origin(origin);
         try {
-            byte[] old = leaving != null && (value == null || oldWanted) ? inner.get(key) : null;
+            boolean oldNeeded = leaving != null && (value == null || oldWanted) && below != CachedEntries.Below.ABSENT;
+            byte[] old = oldNeeded ? inner.get(key) : null;
             // Made and deleted since the last time: nobody below has heard of the key.
             if (leaving != null && value == null && old == null) return;
             write(key, value);
@@ -85,7 +88,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public void put(Bytes key, byte[] value) {
         if (held == null) write(key, value);
-        else held.put(key, value, context.origin());
+        else held.put(key, value, context.origin(), CachedEntries.Below.UNKNOWN);
     }
 
     @Override
@@ -115,8 +118,11 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public byte[] get(Bytes key) {
         if (held == null) return inner.get(key);
-        CachedEntries.Entry entry = held.read(key);
-        return entry != null ? entry.value : inner.get(key);
+        byte[] value = held.read(key);
+        if (value != CachedEntries.UNKNOWN) return value;
+        value = inner.get(key);
+        if (inner instanceof DiskKeyValues && context.isAtWork() && held.takesCopies()) held.copy(key, value);
+        return value;
     }
 
     @Override
@@ -150,19 +156,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     private KeyValueIterator<Bytes, byte[]> merged(KeyValueIterator<Bytes, byte[]> stored,
             Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         if (held == null || from != null && to != null && from.compareTo(to) > 0) return stored;
-        Iterator<Map.Entry<Bytes, CachedEntries.Entry>> above = held.range(from, to, toIncluded, backwards);
-        return new Merged<>(stored, new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return above.hasNext();
-            }
-
-            @Override
-            public KeyValue<Bytes, byte[]> next() {
-                CachedEntries.Entry entry = above.next().getValue();
-                return new KeyValue<>(entry.key, entry.value);
-            }
-        }, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
+        return new Merged<>(stored, held.range(from, to, toIncluded, backwards),
+                backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
     }
 
     @Override

@@ -2,7 +2,6 @@ package moldau.streams.engine.store;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -27,7 +26,6 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     private final boolean caching;
     private final boolean logging;
     private StoreContext context;
-    private SessionIndex index;
     private CachedEntries held;
     private CacheListener<Bytes, byte[]> leaving;
     private boolean oldWanted;
@@ -50,8 +48,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;
         if (caching) {
-            index = new SessionIndex();
-            held = new CachedEntries(this.context, this::drained, inner, index);
+            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.SESSIONS, this::drained,
+                    inner instanceof DiskSessions disk ? disk::latest : () -> Long.MAX_VALUE);
         }
         inner.init(context, root);
     }
@@ -103,9 +101,23 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         }
         Bytes key = SessionKey.of(sessionKey);
         if (aggregate == null && leaving != null && held.drop(key)) return;
-        boolean isNew = inner instanceof DiskSessions && index.isWriter()
-                && index.of(sessionKey.key()).isWhole(sessionKey.window().end());
-        held.put(key, aggregate, context.origin(), isNew ? CachedEntries.Below.ABSENT : CachedEntries.Below.UNKNOWN);
+        held.put(key, aggregate, context.origin(),
+                isAbsentBelow(sessionKey) ? CachedEntries.Below.ABSENT : CachedEntries.Below.UNKNOWN);
+    }
+
+    /// Of a session that the cache does not have. Each record replaces its key's session by a longer one, and those
+    /// that nobody below has heard of need not wait to be deleted there.
+    private boolean isAbsentBelow(Windowed<Bytes> session) {
+        long end = session.window().end();
+        if (inner instanceof MemorySessions) return inner.fetchSession(session.key(), session.window().start(),
+                end) == null;
+        return inner instanceof DiskSessions && (held.hasAllFrom(end) || areAll(held.sessions(session.key()), end));
+    }
+
+    /// Whether these, of one key, have the note that they are all that end then or later.
+    private static boolean areAll(List<CachedEntries.Session> sessions, long from) {
+        return !sessions.isEmpty() && sessions.getFirst().end() == SessionKey.ALL
+                && Longs.at(sessions.getFirst().value(), 0) <= from;
     }
 
     /// Whether the store below still shows what ended then.
@@ -113,29 +125,35 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         return inner instanceof DiskSessions disk && disk.shows(end);
     }
 
-    /// The sessions of a key, from the cache alone: to look below costs more than all else that is done for a
-    /// record, so it is done once for as long as the cache has the key.
+    /// Has the cache know all sessions of a key that end then or later: to look below costs more than all else that
+    /// is done for a record, so it is done once for as long as the cache has the key.
+    private void copy(Bytes key, long earliestEnd) {
+        try (var below = inner.findSessions(key, earliestEnd, Long.MAX_VALUE)) {
+            while (below.hasNext()) {
+                KeyValue<Windowed<Bytes>, byte[]> each = below.next();
+                held.copy(SessionKey.of(each.key), each.value);
+            }
+        }
+        byte[] from = new byte[Long.BYTES];
+        Longs.put(from, 0, earliestEnd);
+        held.copy(Bytes.wrap(SessionKey.ofAll(SessionKey.of(new Windowed<>(key, new SessionWindow(0, 0))).get())),
+                from);
+    }
+
+    /// The sessions of a key, from the cache alone; null if it cannot have them all.
     private KeyValueIterator<Windowed<Bytes>, byte[]> cached(DiskSessions disk, Bytes key, long earliestEnd,
             long latestStart) {
-        SessionIndex.Group group = index.of(key);
-        if (!group.isWhole(earliestEnd)) {
-            try (var below = disk.findSessions(key, earliestEnd, Long.MAX_VALUE)) {
-                while (below.hasNext()) {
-                    KeyValue<Windowed<Bytes>, byte[]> each = below.next();
-                    Bytes session = SessionKey.of(each.key);
-                    if (group.get(session) == null) held.copy(session, each.value);
-                }
-            }
-            group.isWholeNow(earliestEnd);
+        List<CachedEntries.Session> sessions = held.sessions(key);
+        if (!held.hasAllFrom(Math.max(0, earliestEnd)) && !areAll(sessions, earliestEnd)) {
+            if (!held.takesCopies()) return null;
+            copy(key, earliestEnd);
+            sessions = held.sessions(key);
         }
-        List<KeyValue<Windowed<Bytes>, byte[]>> found = new ArrayList<>();
-        for (CachedEntries.Entry each : group.entries()) {
-            byte[] bytes = each.key.get();
-            long end = SessionKey.end(bytes);
-            if (each.value == null || end < earliestEnd || SessionKey.start(bytes) > latestStart) continue;
-            if (each.isCopy() && !disk.shows(end)) continue;
-            found.add(new KeyValue<>(new Windowed<>(key, new SessionWindow(SessionKey.start(bytes), end)),
-                    each.value));
+        List<KeyValue<Windowed<Bytes>, byte[]>> found = new ArrayList<>(sessions.size());
+        for (CachedEntries.Session each : sessions) {
+            if (each.value() == null || each.end() < Math.max(0, earliestEnd) || each.start() > latestStart) continue;
+            if (each.isCopy() && !disk.shows(each.end())) continue;
+            found.add(new KeyValue<>(new Windowed<>(key, new SessionWindow(each.start(), each.end())), each.value()));
         }
         return new StoreEntries<>(found.iterator());
     }
@@ -148,9 +166,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
         if (held != null) {
-            CachedEntries.Entry entry = held.read(SessionKey.of(
+            byte[] value = held.read(SessionKey.of(
                     new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime))));
-            if (entry != null) return entry.value;
+            if (value != CachedEntries.UNKNOWN) return value;
         }
         return inner.fetchSession(key, sessionStartTime, sessionEndTime);
     }
@@ -158,8 +176,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        if (held != null && inner instanceof DiskSessions disk && index.isWriter()) {
-            return cached(disk, key, earliestSessionEndTime, latestSessionStartTime);
+        if (held != null && inner instanceof DiskSessions disk && context.isAtWork()) {
+            var found = cached(disk, key, earliestSessionEndTime, latestSessionStartTime);
+            if (found != null) return found;
         }
         return one(inner.findSessions(key, earliestSessionEndTime, latestSessionStartTime),
                 key, earliestSessionEndTime, latestSessionStartTime, false);
@@ -236,17 +255,23 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
             KeyValueIterator<Windowed<Bytes>, byte[]> stored, Bytes key, long earliestEnd,
             long latestStart, boolean backwards) {
         if (held == null) return stored;
-        List<Map.Entry<Bytes, CachedEntries.Entry>> above = new ArrayList<>();
-        for (CachedEntries.Entry each : index.of(key).entries()) above.add(Map.entry(each.key, each));
-        return merged(stored, above.iterator(),
-                within(key, key, earliestEnd, latestStart), order(true, backwards));
+        List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
+        for (CachedEntries.Session each : held.sessions(key)) {
+            if (each.isCopy() || each.end() < earliestEnd || each.start() > latestStart) continue;
+            above.add(new KeyValue<>(new Windowed<>(key, new SessionWindow(each.start(), each.end())), each.value()));
+        }
+        return merged(stored, above, order(true, backwards));
     }
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
             KeyValueIterator<Windowed<Bytes>, byte[]> stored,
             Predicate<Windowed<Bytes>> wanted, Comparator<Windowed<Bytes>> order) {
-        return held == null ? stored
-                : merged(stored, held.range(null, null, true, false), wanted, order);
+        if (held == null) return stored;
+        List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
+        for (KeyValue<byte[], byte[]> each : held.changes(key -> wanted.test(SessionKey.read(key)))) {
+            above.add(new KeyValue<>(SessionKey.read(each.key), each.value));
+        }
+        return merged(stored, above, order);
     }
 
     private Comparator<Windowed<Bytes>> order(boolean keyed, boolean backwards) {
@@ -254,16 +279,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         return backwards ? order.reversed() : order;
     }
 
-    private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
-            KeyValueIterator<Windowed<Bytes>, byte[]> stored,
-            Iterator<Map.Entry<Bytes, CachedEntries.Entry>> range, Predicate<Windowed<Bytes>> wanted,
-            Comparator<Windowed<Bytes>> order) {
-        List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        while (range.hasNext()) {
-            CachedEntries.Entry entry = range.next().getValue();
-            Windowed<Bytes> session = SessionKey.read(entry.key.get());
-            if (wanted.test(session)) above.add(new KeyValue<>(session, entry.value));
-        }
+    private KeyValueIterator<Windowed<Bytes>, byte[]> merged(KeyValueIterator<Windowed<Bytes>, byte[]> stored,
+            List<KeyValue<Windowed<Bytes>, byte[]>> above, Comparator<Windowed<Bytes>> order) {
         if (above.isEmpty()) return stored;
         above.sort(Comparator.comparing(entry -> entry.key, order));
         return new Merged<>(stored, above.iterator(), order);

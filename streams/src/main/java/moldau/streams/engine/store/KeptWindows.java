@@ -49,7 +49,10 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;
-        if (caching) held = new CachedEntries(this.context, this::drained, inner);
+        if (caching) {
+            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.WINDOWS, this::drained,
+                    inner instanceof DiskWindows disk ? disk::latest : () -> Long.MAX_VALUE);
+        }
         inner.init(context, root);
     }
 
@@ -98,15 +101,15 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
         if (held == null) {
             write(key, value, windowStartTimestamp);
         } else {
-            held.put(WindowKey.of(key, windowStartTimestamp, 0), value, context.origin());
+            held.put(WindowKey.of(key, windowStartTimestamp, 0), value, context.origin(), CachedEntries.Below.UNKNOWN);
         }
     }
 
     @Override
     public byte[] fetch(Bytes key, long time) {
         if (held == null) return inner.fetch(key, time);
-        CachedEntries.Entry entry = held.read(WindowKey.of(key, time, 0));
-        return entry != null ? entry.value : inner.fetch(key, time);
+        byte[] value = held.read(WindowKey.of(key, time, 0));
+        return value != CachedEntries.UNKNOWN ? value : inner.fetch(key, time);
     }
 
     @Override
@@ -122,12 +125,12 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     private WindowStoreIterator<byte[]> merged(WindowStoreIterator<byte[]> stored, Bytes key,
             long timeFrom, long timeTo, boolean backwards) {
         if (held == null || timeTo < timeFrom) return stored;
-        Iterator<Map.Entry<Bytes, CachedEntries.Entry>> range = held.range(
+        Iterator<KeyValue<Bytes, byte[]>> range = held.range(
                 WindowKey.of(key, Math.max(0, timeFrom), 0), WindowKey.of(key, timeTo, 0),
                 true, backwards);
         List<KeyValue<Long, byte[]>> above = new ArrayList<>();
         while (range.hasNext()) {
-            CachedEntries.Entry entry = range.next().getValue();
+            KeyValue<Bytes, byte[]> entry = range.next();
             byte[] bytes = entry.key.get();
             // Longer keys may lie between.
             if (bytes.length == key.get().length + WindowKey.SUFFIX_BYTES) {
@@ -178,16 +181,12 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
             long timeFrom, long timeTo, boolean backwards) {
         if (held == null) return stored;
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        Iterator<Map.Entry<Bytes, CachedEntries.Entry>> all = held.range(null, null, true, false);
-        while (all.hasNext()) {
-            CachedEntries.Entry entry = all.next().getValue();
-            long start = WindowKey.start(entry.key.get());
-            Bytes key = WindowKey.key(entry.key.get());
-            if (start >= timeFrom && start <= timeTo
-                    && (keyFrom == null || key.compareTo(keyFrom) >= 0)
-                    && (keyTo == null || key.compareTo(keyTo) <= 0)) {
+        for (KeyValue<byte[], byte[]> entry : held.changes(
+                each -> WindowKey.start(each) >= timeFrom && WindowKey.start(each) <= timeTo)) {
+            Bytes key = WindowKey.key(entry.key);
+            if ((keyFrom == null || key.compareTo(keyFrom) >= 0) && (keyTo == null || key.compareTo(keyTo) <= 0)) {
                 above.add(new KeyValue<>(
-                        WindowKey.windowed(key, start, traits.windowSize()), entry.value));
+                        WindowKey.windowed(key, WindowKey.start(entry.key), traits.windowSize()), entry.value));
             }
         }
         if (above.isEmpty()) return stored;

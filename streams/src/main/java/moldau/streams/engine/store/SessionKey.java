@@ -8,8 +8,17 @@ import moldau.streams.kstream.internals.SessionWindow;
 /// A session's key as changelogs and caches have it: `key, i64 end, i64 start`.
 final class SessionKey {
     static final int SUFFIX_BYTES = 16;
+    /// Stands for end and start in the key of no session.
+    static final long ALL = -1;
 
     private SessionKey() {}
+
+    /// The key under which a cache notes what it knows of all sessions that have the key of this one.
+    static byte[] ofAll(byte[] session) {
+        byte[] bytes = session.clone();
+        Arrays.fill(bytes, bytes.length - SUFFIX_BYTES, bytes.length, (byte) ALL);
+        return bytes;
+    }
 
     static Bytes of(Windowed<Bytes> session) {
         byte[] key = session.key().get();

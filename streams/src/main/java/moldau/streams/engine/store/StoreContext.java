@@ -20,10 +20,17 @@ public interface StoreContext extends StateStoreContext {
     /// The memory for held back changes that the tasks of a thread share.
     Cache cache();
 
+    /// Whether the caller is the thread of a task that runs. Only that may change a cache; others merely ask.
+    default boolean isAtWork() {
+        return false;
+    }
+
     /// The record at work, for changes that are held back.
     RecordContext origin();
 
     /// Sets the record at work, while held back changes go on.
+    ///
+    /// @param origin borrowed until this returns
     void origin(RecordContext origin);
 
     /// The timestamp of the record at work.

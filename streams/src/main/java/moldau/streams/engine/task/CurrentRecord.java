@@ -8,6 +8,8 @@ import moldau.streams.processor.api.RecordMetadata;
 
 /// The record at work in a task, and the time. One object, changed with each record and hop.
 final class CurrentRecord implements RecordMetadata {
+    /// The thread that runs the task; null while it is restored or on standby.
+    Thread worker;
     String topic;
     int partition = -1;
     long offset = -1;

@@ -14,6 +14,12 @@ import moldau.streams.processor.api.RecordMetadata;
 public record RecordOrigin(String topic, int partition, long offset, long timestamp, Headers headers,
         byte[] sourceRawKey, byte[] sourceRawValue) implements RecordContext, RecordMetadata {
 
+    /// One to keep, of one that may be borrowed.
+    static RecordOrigin of(RecordContext any) {
+        return any instanceof RecordOrigin own ? own : new RecordOrigin(any.topic(), any.partition(), any.offset(),
+                any.timestamp(), any.headers(), any.sourceRawKey(), any.sourceRawValue());
+    }
+
     /// Outside of any record, as in punctuators.
     public static RecordOrigin at(long timestamp) {
         return new RecordOrigin(null, -1, -1, timestamp, new RecordHeaders(), null, null);

@@ -131,6 +131,7 @@ public final class StreamTask {
     /// Makes the processors, with stores that are complete.
     public void activate(long wallClockMs) {
         now.wallClockMs = wallClockMs;
+        now.worker = Thread.currentThread();
         now.set(RecordOrigin.at(Math.max(0, now.streamTimeMs)));
         meters.activate(() -> Arrays.stream(inlets).mapToInt(PartitionInput::size).sum());
         assembly = new Assembly(this, sub);
@@ -334,6 +335,7 @@ public final class StreamTask {
         notes.clear();
         punctuations.clear();
         now.streamTimeMs = -1;
+        now.worker = null;
         progressed = false;
         commitWanted = false;
         cleanup.rethrow();

@@ -299,13 +299,18 @@ final class TaskStores implements StoreContext {
     }
 
     @Override
+    public boolean isAtWork() {
+        return task.now.worker == Thread.currentThread();
+    }
+
+    @Override
     public RecordContext origin() {
         return task.now.origin();
     }
 
     @Override
     public void origin(RecordContext origin) {
-        task.now.set((RecordOrigin) origin);
+        task.now.set(RecordOrigin.of(origin));
     }
 
     @Override

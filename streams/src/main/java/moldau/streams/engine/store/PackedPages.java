@@ -1,0 +1,165 @@
+package moldau.streams.engine.store;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+
+/// A queue of bytes in pages: room is taken at its end, and given back at its beginning. A position is the number of
+/// a page and a place in it; it stays valid until it is given back.
+final class PackedPages {
+    static final int NOWHERE = 0;
+    private static final int PAGE_BITS = 15;
+    private static final int PAGE_BYTES = 1 << PAGE_BITS;
+    private static final int PAGE_BYTES_MIN = 256;
+    /// All numbers that a position has room for.
+    private static final int PAGES_MAX = 1 << Integer.SIZE - PAGE_BITS;
+
+    private final Spares spares;
+    /// By number, from 1.
+    private Page[] pages = new Page[4];
+    private int numbersUsed;
+    /// Pages that were given back, for their numbers.
+    private Page free;
+    private int count;
+    private Page first;
+    private Page last;
+    private int firstAt;
+    private long bytes;
+
+    private static final class Page {
+        final int number;
+        byte[] content;
+        int end;
+        Page next;
+
+        Page(int number) {
+            this.number = number;
+        }
+    }
+
+    /// Pages that wait to be used again: a new one is copied by each young collection until it has become old. Of
+    /// one thread.
+    static final class Spares {
+        private final ArrayDeque<byte[]> kept = new ArrayDeque<>();
+        private final int countMax;
+
+        Spares(int bytesMax) {
+            this.countMax = bytesMax / PAGE_BYTES;
+        }
+
+        private byte[] take(int length) {
+            return length == PAGE_BYTES && !kept.isEmpty() ? kept.pop() : new byte[length];
+        }
+
+        private void give(byte[] content) {
+            if (content.length == PAGE_BYTES && kept.size() < countMax) kept.push(content);
+        }
+    }
+
+    PackedPages(Spares spares) {
+        this.spares = spares;
+    }
+
+    /// What is taken. Pages are an eighth of that at most, so little more is allocated.
+    long bytes() {
+        return bytes;
+    }
+
+    /// Whether half of all positions are in use, which takes a gigabyte or more.
+    boolean isCrowded() {
+        return count > PAGES_MAX / 2;
+    }
+
+    byte[] page(int position) {
+        return pages[position >>> PAGE_BITS].content;
+    }
+
+    static int place(int position) {
+        return position & PAGE_BYTES - 1;
+    }
+
+    private static int position(Page page, int place) {
+        return page.number << PAGE_BITS | place;
+    }
+
+    int first() {
+        return first == null ? NOWHERE : position(first, firstAt);
+    }
+
+    /// What follows so many bytes that were taken at a position.
+    int after(int position, int length) {
+        Page page = pages[position >>> PAGE_BITS];
+        if (place(position) + length < page.end) return position + length;
+        return page.next == null ? NOWHERE : position(page.next, 0);
+    }
+
+    int take(int length) {
+        if (last == null || length > last.content.length - last.end) addPage(length);
+        int position = position(last, last.end);
+        last.end += length;
+        bytes += length;
+        return position;
+    }
+
+    /// Makes what was taken last longer or shorter, where it is.
+    ///
+    /// @return false if its page does not allow that
+    boolean retake(int position, int length) {
+        int end = place(position) + length;
+        if (end > last.content.length || last.content.length > PAGE_BYTES) return false;
+        bytes += end - last.end;
+        last.end = end;
+        return true;
+    }
+
+    private void addPage(int length) {
+        int usual = Integer.highestOneBit(Math.clamp(bytes / 8, PAGE_BYTES_MIN, PAGE_BYTES));
+        Page page = free != null ? free : newPage();
+        free = page.next;
+        page.next = null;
+        page.end = 0;
+        page.content = spares.take(length > usual / 2 ? length : usual);
+        count++;
+        if (last == null) {
+            first = page;
+        } else {
+            if (last.end < last.content.length / 8 * 7) last.content = Arrays.copyOf(last.content, last.end);
+            last.next = page;
+        }
+        last = page;
+    }
+
+    private Page newPage() {
+        if (++numbersUsed == PAGES_MAX) {
+            throw new IllegalStateException("One store has " + bytes + " bytes of changes in memory, and no room for"
+                    + " more. Lower statestore.cache.max.bytes and statestore.uncommitted.max.bytes.");
+        }
+        if (numbersUsed == pages.length) pages = Arrays.copyOf(pages, pages.length * 2);
+        pages[numbersUsed] = new Page(numbersUsed);
+        return pages[numbersUsed];
+    }
+
+    /// Gives back what was taken first.
+    void giveBack(int length) {
+        firstAt += length;
+        bytes -= length;
+        assert firstAt <= first.end : "more is given back than was taken";
+        if (firstAt == first.end) dropPage();
+    }
+
+    private void dropPage() {
+        Page gone = first;
+        first = gone.next;
+        firstAt = 0;
+        if (first == null) last = null;
+        spares.give(gone.content);
+        gone.content = null;
+        gone.next = free;
+        free = gone;
+        count--;
+    }
+
+    void clear() {
+        while (first != null) dropPage();
+        bytes = 0;
+    }
+}
