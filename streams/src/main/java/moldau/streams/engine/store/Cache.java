@@ -4,15 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Memory for what stores hold back or remember, shared by the tasks of one thread. When it is full, the store that
-/// has most gives up what it merely remembers. If none can, the store that wrote last lets its changes go on.
+/// has most gives up what it merely remembers. If none can that has about as much as the store that wrote last, that one
+/// lets its changes go on.
 ///
 /// Buffers of `suppress` have no limit here, but under a bound for all memory they take their room from the stores.
 public final class Cache {
-    private static final int SPARE_BYTES_MAX = 512 << 10;
     /// A store gives up this part of the cache at a time, so that it is not looked for with each change.
     private static final int STEPS = 256;
 
-    final PackedPages.Spares spares = new PackedPages.Spares(SPARE_BYTES_MAX);
     private final List<CachedEntries> members = new ArrayList<>();
     private volatile long bytesMax;
     private volatile long roomMax = Long.MAX_VALUE;
@@ -50,7 +49,7 @@ public final class Cache {
     public void addSuppressed(long more) {
         suppressedBytes += more;
         assert suppressedBytes >= 0 : "buffers gave back more than they took: " + suppressedBytes;
-        if (more > 0) makeRoom();
+        if (more > 0) makeRoom(null);
     }
 
     /// Whether buffers of `suppress` alone take more than the bound leaves them.
@@ -68,15 +67,16 @@ public final class Cache {
 
     /// Has stores give up what can go without a trace, until all fits.
     ///
-    /// @return false if the rest are changes that wait, and too many
-    boolean makeRoom() {
+    /// @param writer null if no change is to go on instead
+    /// @return false if it does not fit yet
+    boolean makeRoom(CachedEntries writer) {
         long limit = limit();
         while (bytes > limit) {
             CachedEntries largest = null;
             for (CachedEntries each : members) {
                 if ((largest == null || each.bytes() > largest.bytes()) && each.canShrink()) largest = each;
             }
-            if (largest == null) return false;
+            if (largest == null || writer != null && largest.bytes() < writer.bytes() / 8 * 7) return false;
             largest.shrink(bytes - limit + limit / STEPS);
         }
         return true;

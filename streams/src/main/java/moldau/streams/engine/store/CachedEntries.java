@@ -91,7 +91,7 @@ final class CachedEntries {
     /// @param latestBelow a time after which the store below has nothing; the largest number if that is not known
     CachedEntries(StoreContext context, String store, Keyed keyed, Drain drain, LongSupplier latestBelow) {
         this.cache = context.cache();
-        this.entries = new PackedEntries(cache.spares, keyed == Keyed.SESSIONS ? keyed.suffixBytes : 0);
+        this.entries = new PackedEntries(keyed == Keyed.SESSIONS ? keyed.suffixBytes : 0);
         this.keyed = keyed;
         this.drain = drain;
         this.latestBelow = latestBelow;
@@ -127,19 +127,19 @@ final class CachedEntries {
             if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
             settle();
         }
-        while (!makeRoom() && flush()) {
+        while (!makeRoom(this) && flush()) {
             // What has gone on can be given up.
         }
     }
 
-    private boolean makeRoom() {
+    private boolean makeRoom(CachedEntries writer) {
         while (entries.isCrowded() && canShrink()) shrink(WASTE_BYTES_MIN);
-        return cache.makeRoom() && !entries.isCrowded();
+        return cache.makeRoom(writer) && !entries.isCrowded();
     }
 
     /// Whether there is room for copies. It is made without letting any change go on.
     boolean takesCopies() {
-        return !cache.isOff() && makeRoom();
+        return !cache.isOff() && makeRoom(null);
     }
 
     /// Keeps what the store below has, in place of an earlier copy but of no change.

@@ -162,7 +162,7 @@ final class DiskBase {
         try {
             mustBeOpen();
             Uncommitted.Change change = uncommitted.get(key);
-            return values.read(change == null ? db.get(data, key) : copy(change.value()));
+            return values.read(change == null ? DiskLookup.get(db, data, key) : change.value());
         } catch (RocksDBException failed) {
             throw error("read", failed);
         } finally {
@@ -170,23 +170,18 @@ final class DiskBase {
         }
     }
 
-    /// Programs may use their arrays again, as RocksDB lets them.
-    private static byte[] copy(byte[] bytes) {
-        return bytes == null ? null : bytes.clone();
-    }
-
     /// @param shown null deletes
     void put(byte[] key, byte[] shown) {
         settle();
         mustBeOpen();
-        uncommitted.put(key.clone(), copy(values.written(shown)));
+        uncommitted.put(key, values.written(shown));
         if (uncommitted.bytes() > waitingBytesMax) writeAhead();
     }
 
     /// No commit can come in the middle of a processor's call, however much it changes.
     private void writeAhead() {
         write(batch -> {
-            add(batch, uncommitted.sorted());
+            uncommitted.giveTo((key, value) -> add(batch, key, value));
             batch.put(offsets, STATUS, number(1));
         });
         uncommitted.clear();
@@ -253,10 +248,12 @@ final class DiskBase {
 
     /// @param sorted since a key that comes after the one before finds its place in memory at once
     private void add(WriteBatch batch, List<KeyValue<byte[], byte[]>> sorted) throws RocksDBException {
-        for (KeyValue<byte[], byte[]> entry : sorted) {
-            if (entry.value == null) batch.delete(data, entry.key);
-            else batch.put(data, entry.key, entry.value);
-        }
+        for (KeyValue<byte[], byte[]> entry : sorted) add(batch, entry.key, entry.value);
+    }
+
+    private void add(WriteBatch batch, byte[] key, byte[] value) throws RocksDBException {
+        if (value == null) batch.delete(data, key);
+        else batch.put(data, key, value);
     }
 
     private void addOffsets(WriteBatch batch, Map<TopicPartition, Long> changelogOffsets) throws RocksDBException {
@@ -317,7 +314,7 @@ final class DiskBase {
         if (isSame) return;
         boolean catchesUp = waitingBytesMax > 0 && content == Content.AHEAD;
         write(batch -> {
-            add(batch, uncommitted.sorted());
+            uncommitted.giveTo((key, value) -> add(batch, key, value));
             for (KeyValue<byte[], byte[]> each : doomed) batch.deleteRange(data, each.key, each.value);
             addOffsets(batch, changelogOffsets);
             batch.put(offsets, POSITION, DiskPosition.write(position, !isOfFirstRelease));

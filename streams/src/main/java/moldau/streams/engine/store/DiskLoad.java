@@ -61,7 +61,7 @@ final class DiskLoad {
 
     /// By the first bytes in which keys differ, as numbers with the place of the entry in their last bits: these are
     /// sorted many times as fast as the keys. What is equal so far is few, and sorted by the whole keys.
-    static List<KeyValue<byte[], byte[]>> sorted(List<KeyValue<byte[], byte[]>> entries) {
+    private static List<KeyValue<byte[], byte[]>> sorted(List<KeyValue<byte[], byte[]>> entries) {
         if (entries.size() < 2) return entries;
         if (entries.size() > PLACES) return entries.stream().sorted(BY_KEY).toList();
         int same = same(entries);

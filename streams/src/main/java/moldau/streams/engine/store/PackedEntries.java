@@ -21,7 +21,7 @@ final class PackedEntries {
     /// So that nobody can choose keys with one hash. No order depends on it.
     private static final long SEED = System.nanoTime() * ODD;
 
-    private final PackedPages pages;
+    private final PackedPages pages = new PackedPages();
     private final PackedSlots slots = new PackedSlots();
     private final int suffixBytes;
     private int last = NOWHERE;
@@ -40,8 +40,7 @@ final class PackedEntries {
     private int hash;
 
     /// @param suffixBytes keys that differ only in so many of their last bytes are relatives, and found together
-    PackedEntries(PackedPages.Spares spares, int suffixBytes) {
-        this.pages = new PackedPages(spares);
+    PackedEntries(int suffixBytes) {
         this.suffixBytes = suffixBytes;
     }
 

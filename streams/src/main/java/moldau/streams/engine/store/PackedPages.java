@@ -1,7 +1,7 @@
 package moldau.streams.engine.store;
 
-import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.concurrent.ArrayBlockingQueue;
 
 /// A queue of bytes in pages: room is taken at its end, and given back at its beginning. A position is the number of
 /// a page and a place in it; it stays valid until it is given back.
@@ -12,8 +12,11 @@ final class PackedPages {
     private static final int PAGE_BYTES_MIN = 256;
     /// All numbers that a position has room for.
     private static final int PAGES_MAX = 1 << Integer.SIZE - PAGE_BITS;
+    private static final int SPARES_MAX = 256;
+    /// Pages that wait to be used again, in the whole process: a new one is copied by each young collection until it
+    /// has become old.
+    private static final ArrayBlockingQueue<byte[]> SPARES = new ArrayBlockingQueue<>(SPARES_MAX);
 
-    private final Spares spares;
     /// By number, from 1.
     private Page[] pages = new Page[4];
     private int numbersUsed;
@@ -34,29 +37,6 @@ final class PackedPages {
         Page(int number) {
             this.number = number;
         }
-    }
-
-    /// Pages that wait to be used again: a new one is copied by each young collection until it has become old. Of
-    /// one thread.
-    static final class Spares {
-        private final ArrayDeque<byte[]> kept = new ArrayDeque<>();
-        private final int countMax;
-
-        Spares(int bytesMax) {
-            this.countMax = bytesMax / PAGE_BYTES;
-        }
-
-        private byte[] take(int length) {
-            return length == PAGE_BYTES && !kept.isEmpty() ? kept.pop() : new byte[length];
-        }
-
-        private void give(byte[] content) {
-            if (content.length == PAGE_BYTES && kept.size() < countMax) kept.push(content);
-        }
-    }
-
-    PackedPages(Spares spares) {
-        this.spares = spares;
     }
 
     /// What is taken. Pages are an eighth of that at most, so little more is allocated.
@@ -117,7 +97,9 @@ final class PackedPages {
         free = page.next;
         page.next = null;
         page.end = 0;
-        page.content = spares.take(length > usual / 2 ? length : usual);
+        int size = length > usual / 2 ? length : usual;
+        byte[] spare = size == PAGE_BYTES ? SPARES.poll() : null;
+        page.content = spare != null ? spare : new byte[size];
         count++;
         if (last == null) {
             first = page;
@@ -151,7 +133,7 @@ final class PackedPages {
         first = gone.next;
         firstAt = 0;
         if (first == null) last = null;
-        spares.give(gone.content);
+        if (gone.content.length == PAGE_BYTES) SPARES.offer(gone.content);
         gone.content = null;
         gone.next = free;
         free = gone;

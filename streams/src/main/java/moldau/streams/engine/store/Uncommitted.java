@@ -1,24 +1,25 @@
 package moldau.streams.engine.store;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
+import org.rocksdb.RocksDBException;
 
 /// Changes of a database that wait for their commit. One thread writes; any may read.
 final class Uncommitted {
-    /// What a change takes beside its key and value, roughly.
+    /// What a change takes in order beside its key and value, roughly.
     private static final int CHANGE_BYTES = 112;
+    private static final int WASTE_BYTES_MIN = 64 << 10;
 
-    /// In order only once somebody has asked for a range: most stores are never asked for one.
-    private Map<Bytes, Change> changes = new HashMap<>();
+    /// The changes until somebody asks for a range: most stores are never asked for one.
+    private final PackedEntries packed = new PackedEntries(0);
+    /// The changes from then on; null before.
+    private NavigableMap<Bytes, Change> changes;
     /// How many ranges have been begun. Each shows what there was at its beginning, as those of the database do.
     private long ranges;
     private long bytes;
@@ -29,15 +30,38 @@ final class Uncommitted {
     /// @param older what those show; null if that is up to the database
     record Change(byte[] value, long ranges, Change older) {}
 
-    /// Null if the key has not been changed.
-    synchronized Change get(byte[] key) {
-        return bytes == 0 ? null : changes.get(Bytes.wrap(key));
+    /// Takes a change.
+    interface Taker {
+        /// @param value null deletes
+        void take(byte[] key, byte[] value) throws RocksDBException;
     }
 
-    /// Keeps both arrays.
-    ///
+    /// Null if the key has not been changed. The value is the caller's.
+    synchronized Change get(byte[] key) {
+        if (bytes == 0) return null;
+        if (changes == null) return packed.find(key) ? new Change(packed.value(), ranges, null) : null;
+        Change change = changes.get(Bytes.wrap(key));
+        return change == null ? null : new Change(copy(change.value), ranges, null);
+    }
+
+    /// Programs may use their arrays again, as RocksDB lets them.
+    private static byte[] copy(byte[] bytes) {
+        return bytes == null ? null : bytes.clone();
+    }
+
     /// @param value null deletes
     synchronized void put(byte[] key, byte[] value) {
+        if (changes != null) {
+            putInOrder(key.clone(), copy(value));
+            return;
+        }
+        if (!packed.find(key) || packed.hasValue() != (value != null)) addedKeys += value == null ? -1 : 1;
+        packed.put(key, value, null, 0, 0, true);
+        if (packed.waste() > Math.max(WASTE_BYTES_MIN, packed.bytes() / 2)) packed.compact(0);
+        bytes = packed.bytes();
+    }
+
+    private void putInOrder(byte[] key, byte[] value) {
         Bytes wrapped = Bytes.wrap(key);
         Change before = changes.get(wrapped);
         boolean isUnseen = before != null && before.ranges == ranges;
@@ -59,23 +83,25 @@ final class Uncommitted {
         return addedKeys;
     }
 
-    /// The last change of each key, in the order of the keys.
-    List<KeyValue<byte[], byte[]>> sorted() {
-        List<KeyValue<byte[], byte[]>> all;
-        synchronized (this) {
-            all = new ArrayList<>(changes.size());
-            for (Map.Entry<Bytes, Change> each : changes.entrySet()) {
-                all.add(new KeyValue<>(each.getKey().get(), each.getValue().value));
-            }
-            if (changes instanceof NavigableMap) return all;
+    /// Gives the last change of each key, nearly in the order of the keys: one that comes after the one before finds
+    /// its place in the database's memory at once.
+    synchronized void giveTo(Taker taker) throws RocksDBException {
+        if (changes != null) {
+            for (Map.Entry<Bytes, Change> each : changes.entrySet()) taker.take(each.getKey().get(),
+                    each.getValue().value);
+            return;
         }
-        return DiskLoad.sorted(all);
+        for (int position : PackedOrder.nearlySorted(packed)) {
+            packed.look(position);
+            taker.take(packed.key(), packed.value());
+        }
     }
 
     /// Ranges that have been begun go on with what there was.
     synchronized void clear() {
         if (bytes == 0) return;
-        changes = changes instanceof NavigableMap ? new ConcurrentSkipListMap<>() : HashMap.newHashMap(changes.size());
+        packed.clear();
+        changes = null;
         bytes = 0;
         addedKeys = 0;
     }
@@ -87,12 +113,24 @@ final class Uncommitted {
     /// @return null if there are none
     synchronized Iterator<KeyValue<Bytes, byte[]>> range(byte[] from, byte[] to, boolean backwards) {
         if (bytes == 0 || from != null && to != null && Arrays.compareUnsigned(from, to) > 0) return null;
-        if (!(changes instanceof NavigableMap)) changes = new ConcurrentSkipListMap<>(changes);
-        NavigableMap<Bytes, Change> part = (NavigableMap<Bytes, Change>) changes;
+        if (changes == null) unpack();
+        NavigableMap<Bytes, Change> part = changes;
         if (from != null) part = part.tailMap(Bytes.wrap(from), true);
         if (to != null) part = part.headMap(Bytes.wrap(to), true);
         Iterator<Map.Entry<Bytes, Change>> entries = (backwards ? part.descendingMap() : part).entrySet().iterator();
         return entries.hasNext() ? new AsOf(entries, ranges++) : null;
+    }
+
+    private void unpack() {
+        long added = addedKeys;
+        changes = new ConcurrentSkipListMap<>();
+        bytes = 0;
+        for (int position : PackedOrder.nearlySorted(packed)) {
+            packed.look(position);
+            putInOrder(packed.key(), packed.value());
+        }
+        addedKeys = added;
+        packed.clear();
     }
 
     /// Passes over what was changed after its beginning.
