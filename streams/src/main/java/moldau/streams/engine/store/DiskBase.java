@@ -341,7 +341,7 @@ final class DiskBase {
         return content == Content.COMMITTED;
     }
 
-    /// As [Durable#snapshot].
+    /// As [StoreFiles#snapshot].
     void snapshot(Path to) {
         long stamp = open.readLock();
         try {

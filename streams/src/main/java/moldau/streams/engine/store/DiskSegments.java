@@ -29,7 +29,7 @@ import moldau.streams.state.KeyValueIterator;
 ///
 /// Each names the offset of the last commit, also if that had nothing for it. A process that ends between two of them
 /// leaves some a commit ahead, and the store goes on from the least offset: the same entries are put once more.
-final class DiskSegments implements Durable {
+final class DiskSegments implements StoreFiles {
     private final String name;
     private final long retentionMs;
     private final long segmentMs;

@@ -10,7 +10,7 @@ import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStoreContext;
 
 /// The files of a store that has one database, in `<task>/rocksdb/<store>`.
-record DiskSingle(DiskBase base, Path directory, StorePosition progress) implements Durable {
+record DiskSingle(DiskBase base, Path directory, StorePosition progress) implements StoreFiles {
     /// @param isOpen whether the store that has the database is
     static DiskBase open(StateStoreContext context, String name, DiskValues values, StorePosition progress,
             BooleanSupplier isOpen) {

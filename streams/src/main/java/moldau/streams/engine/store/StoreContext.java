@@ -58,7 +58,7 @@ public interface StoreContext extends StateStoreContext {
     default void restoresPosition(String store, StorePosition position) {}
 
     /// Has the task commit the files of the store that is being opened. No layer above them can keep it from that.
-    default void keeps(Durable files) {}
+    default void keeps(StoreFiles files) {}
 
     /// What the changes of one database may take while they wait, if no commit can be made in time; 0 if nobody
     /// commits, so that they cannot wait.

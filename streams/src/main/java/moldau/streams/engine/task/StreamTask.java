@@ -15,7 +15,7 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.metrics.TaskMeters;
-import moldau.streams.engine.store.Durable;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
@@ -313,7 +313,7 @@ public final class StreamTask {
     }
 
     /// Of the library's stores on disk, by store.
-    public Map<String, Durable> files() {
+    public Map<String, StoreFiles> files() {
         return stores.files();
     }
 

@@ -18,7 +18,7 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
-import moldau.streams.engine.store.Durable;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreBuild;
@@ -57,7 +57,7 @@ final class TaskStores implements StoreContext {
     private final Map<String, Restoring> restoring = new HashMap<>();
     private final Map<TopicPartition, Long> logged = new HashMap<>();
     /// Of the library's stores on disk, by store.
-    private final Map<String, Durable> files = new LinkedHashMap<>();
+    private final Map<String, StoreFiles> files = new LinkedHashMap<>();
     /// The name of the store that is being opened.
     private String opening;
 
@@ -88,8 +88,8 @@ final class TaskStores implements StoreContext {
     }
 
     @Override
-    public void keeps(Durable durable) {
-        files.put(opening, durable);
+    public void keeps(StoreFiles its) {
+        files.put(opening, its);
     }
 
     /// Twice what makes a thread commit, which it can between two records only.
@@ -98,31 +98,31 @@ final class TaskStores implements StoreContext {
         return Math.clamp(StreamTask.uncommittedBytesMax(around.config()), WAITING_BYTES_MIN, Long.MAX_VALUE / 2) * 2;
     }
 
-    Map<String, Durable> files() {
+    Map<String, StoreFiles> files() {
         return Collections.unmodifiableMap(files);
     }
 
     long uncommittedBytes() {
         long bytes = 0;
-        for (Durable each : files.values()) bytes += each.uncommittedBytes();
+        for (StoreFiles each : files.values()) bytes += each.uncommittedBytes();
         return bytes;
     }
 
     /// Whether nothing is on disk but what was committed. Of a store that the program brings nobody knows.
     boolean haveOnlyCommitted() {
-        return files.values().stream().allMatch(Durable::hasOnlyCommitted) && stores.values().stream()
+        return files.values().stream().allMatch(StoreFiles::hasOnlyCommitted) && stores.values().stream()
                 .allMatch(each -> !each.persistent() || each.managesOffsets() && files.containsKey(each.name()));
     }
 
     /// Writes the changes that wait, with the offsets that the changelogs are known to have reached.
     void persist() {
-        files.forEach((name, durable) -> durable.commit(offsets(name)));
+        files.forEach((name, its) -> its.commit(offsets(name)));
     }
 
     /// Drops changes since the last commit where a changelog says whether they count.
     void discard() {
-        files.forEach((name, durable) -> {
-            if (sub.changelogs().containsKey(name)) durable.discard();
+        files.forEach((name, its) -> {
+            if (sub.changelogs().containsKey(name)) its.discard();
         });
     }
 

@@ -6,7 +6,7 @@ import moldau.client.TopicPartition;
 
 /// The files of a store on disk, as its task sees them. They have what a changelog has up to an offset, and that
 /// offset: changes wait in memory until the task says that the changelog has them, too.
-public interface Durable {
+public interface StoreFiles {
     /// Of the heap, for changes that wait.
     long uncommittedBytes();
 
