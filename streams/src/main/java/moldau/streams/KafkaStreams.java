@@ -177,14 +177,15 @@ public class KafkaStreams implements AutoCloseable {
         engine.start();
     }
 
-    /// Ends all threads after a last commit, and waits for them. If there is state on disk, their tasks go to other
-    /// instances only if this one is not back within `session.timeout.ms`.
+    /// Ends all threads after a last commit, and waits for them. Tasks with state go on running here until other
+    /// instances are ready for them, for `moldau.handover.timeout.ms` at most. Those on disk that are still here then
+    /// go to others only if this instance is not back within `session.timeout.ms`.
     @Override
     public void close() {
         engine.close(FOR_EVER, GroupMembershipOperation.DEFAULT);
     }
 
-    /// As above, but waits no longer than this.
+    /// As above, but waits no longer than this, and for other instances no longer than half of it.
     ///
     /// @return whether all threads have ended
     public boolean close(Duration timeout) {

@@ -175,6 +175,10 @@ public final class StreamsSettings {
             TABLE.add(ofString("moldau.generated.names").oneOf("kafka", "first-release").low()
                     .note("`first-release`: stores and topics keep the names that Moldau's first release generated; "
                             + "`kafka`: state under those is left behind without asking."));
+    public static final Setting<Long> MOLDAU_HANDOVER_TIMEOUT_MS =
+            TABLE.add(ofLong("moldau.handover.timeout.ms", 20_000).atLeast(0).low()
+                    .note("How long an instance that is closed works on while others take over its tasks; 0: it "
+                            + "does not."));
     public static final Setting<String> MOLDAU_QUERY_HOST =
             TABLE.add(ofString("moldau.query.host", "127.0.0.1").low()
                     .note("The address on which stores are shown over HTTP. Whoever reaches it can "

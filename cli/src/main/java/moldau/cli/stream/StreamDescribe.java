@@ -2,6 +2,7 @@ package moldau.cli.stream;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.stream.Collectors;
 import moldau.cli.group.GroupRow;
 import moldau.cli.options.Arguments;
@@ -11,6 +12,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.Census;
 import moldau.streams.engine.task.Filling;
 
@@ -28,12 +30,14 @@ final class StreamDescribe {
         return Session.run(terminal, given, null, cluster -> {
             RunningApplication application = RunningApplication.named(cluster, name);
             List<TaskRow> tasks = TaskRow.of(cluster, application);
+            List<TaskMove> moves = TaskMove.of(cluster, application);
             if (given.get("-o", "").equals("json")) {
-                for (TaskRow each : tasks) terminal.out().println(json(name, application.state(), each));
+                for (TaskRow each : tasks) terminal.out().println(json(name, application.state(), each, moves));
                 return Exit.OK;
             }
             summary(terminal, cluster, application, tasks.size());
             filling(terminal, tasks);
+            moves(terminal, moves);
             if (tasks.isEmpty()) return Exit.OK;
             terminal.out().println();
             instances(terminal, application.census());
@@ -60,8 +64,23 @@ final class StreamDescribe {
         if (waiting.isEmpty()) return;
         Filling sum = new Filling(waiting.stream().mapToLong(each -> each.filling().left()).sum(),
                 waiting.stream().mapToLong(each -> each.filling().all()).sum());
+        LongSummaryStatistics ms = waiting.stream().mapToLong(each -> each.filling().leftMs()).summaryStatistics();
         terminal.out().println(String.format(Locale.ROOT, "restores: %d%% of the state of %d tasks, %,d of %,d"
                 + " records are left", sum.percent(), waiting.size(), sum.left(), sum.all()));
+        if (ms.getMin() != Filling.UNKNOWN) terminal.out().println("time left: " + TaskMove.time(ms.getMax()));
+    }
+
+    private static void moves(Terminal terminal, List<TaskMove> moves) {
+        if (moves.isEmpty()) return;
+        terminal.out().println();
+        var table = new Table("MOVES", "FROM", "TO", "LEFT", "TIME LEFT");
+        for (TaskMove each : moves) {
+            String from = each.from() == null ? "-" : place(each.from())
+                    + (each.from().announcement().mood() == Announcement.Mood.LEAVING ? " (leaving)" : "");
+            table.row(each.task(), from, place(each.to()), each.left(),
+                    TaskMove.time(each.filling() == null ? Filling.UNKNOWN : each.filling().leftMs()));
+        }
+        table.print(terminal.out());
     }
 
     private static void instances(Terminal terminal, Census census) {
@@ -99,7 +118,7 @@ final class StreamDescribe {
         return process.endpoint().isEmpty() ? process.id().toString() : process.endpoint();
     }
 
-    private static Json json(String application, String state, TaskRow task) {
+    private static Json json(String application, String state, TaskRow task, List<TaskMove> moves) {
         Json json = new Json().begin().put("application", application).put("state", state)
                 .put("task", task.id().toString()).put("subTopology", task.id().subtopology())
                 .put("instance", task.runner().id().toString()).put("host", task.runner().host())
@@ -109,7 +128,16 @@ final class StreamDescribe {
         json.endList().put("lag", TaskRow.lag(task.inputs()));
         if (task.filling() != null) {
             json.put("restoreLeft", task.filling().left()).put("restoreAll", task.filling().all());
+            if (task.filling().leftMs() != Filling.UNKNOWN) json.put("restoreLeftMs", task.filling().leftMs());
         }
+        moves.stream().filter(each -> each.task().equals(task.id())).findFirst().ifPresent(move -> {
+            json.put("movesTo", move.to().id().toString());
+            Filling filling = move.filling();
+            if (filling == null) return;
+            json.put("moveLeft", filling.left()).put("moveAll", filling.all())
+                    .put("moveUnit", filling.areBytes() ? "bytes" : "records");
+            if (filling.leftMs() != Filling.UNKNOWN) json.put("moveLeftMs", filling.leftMs());
+        });
         json.beginList("inputs");
         for (GroupRow each : task.inputs()) {
             json.begin().put("topic", each.partition().topic()).put("partition", each.partition().partition())

@@ -34,6 +34,8 @@ public final class InnerClients {
     private static final String BRIEF_MS = "5000";
     /// A task writes much and waits for nothing: fewer and larger requests cost both sides less.
     private static final String BATCH_BYTES = "131072";
+    /// A member hears of a rebalance by its heartbeat, and a task that moves stands still until all have heard.
+    private static final String HEARTBEAT_MS = "500";
     private static final String READER_POLL_RECORDS = "10000";
 
     private final StreamsConfig config;
@@ -126,6 +128,7 @@ public final class InnerClients {
     private Given member(String clientId, int number) {
         Map<String, Object> settings = config.getMainConsumerConfigs(applicationId(), clientId, number);
         settings.values().removeIf(Objects::isNull);
+        settings.putIfAbsent("heartbeat.interval.ms", HEARTBEAT_MS);
         return new Given(settings);
     }
 

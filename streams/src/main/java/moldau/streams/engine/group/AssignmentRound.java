@@ -128,10 +128,16 @@ public final class AssignmentRound {
             addInputs(activeByHost, host, its.active, byId);
             addInputs(standbyByHost, host, its.standby, byId);
         }
+        Map<UUID, Directions> directions = new HashMap<>();
+        for (Instance each : instances) directions.put(each.processId, new Directions(each.leave, each.coming));
         Map<String, Share> shares = refuse(ThreadAssignment.NONE);
         for (ThreadMember each : known) {
             ThreadPlacement.MemberTasks its = threads.byMember().get(each.memberId());
             Long followUpAtMs = followUps.remove(each.subscription().processId());
+            // Tasks stand still until the next rebalance, so nobody is to wait for a heartbeat to hear of it.
+            if (threads.isHandingOver() && each.announcement() != Announcement.NONE) {
+                followUpAtMs = ThreadAssignment.AT_ONCE;
+            }
             Map<TopicPartition, TaskId> readers = new TreeMap<>();
             for (TaskId id : its.active) {
                 for (TopicPartition input : byId.get(id).inputs()) readers.put(input, id);
@@ -141,7 +147,8 @@ public final class AssignmentRound {
             ThreadAssignment assignment = new ThreadAssignment(version, ThreadSubscription.VERSION,
                     List.copyOf(readers.values()), standby,
                     activeByHost, standbyByHost, ThreadAssignment.NONE,
-                    followUpAtMs == null ? ThreadAssignment.NEVER : followUpAtMs);
+                    followUpAtMs == null ? ThreadAssignment.NEVER : followUpAtMs,
+                    directions.get(each.subscription().processId()));
             shares.put(each.memberId(), new Share(List.copyOf(readers.keySet()), assignment.bytes()));
         }
         return shares;

@@ -25,8 +25,11 @@ public record Census(List<Process> processes) {
     /// @param host from which its first thread talks to the broker
     /// @param active tasks that it runs, with their inputs
     /// @param standby tasks whose state it keeps up
+    /// @param coming tasks that it is to run once it has their state
+    /// @param announcement of its first thread
     public record Process(UUID id, String endpoint, String host, int threads,
-            Map<TaskId, Set<TopicPartition>> active, Set<TaskId> standby) {}
+            Map<TaskId, Set<TopicPartition>> active, Set<TaskId> standby, Set<TaskId> coming,
+            Announcement announcement) {}
 
     /// @throws Malformed if one of them is no Streams thread, or of a version that cannot be read
     public static Census of(List<Groups.Participant> threads) {
@@ -44,10 +47,12 @@ public record Census(List<Process> processes) {
     private static Process process(UUID id, List<Groups.Participant> threads) {
         Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
         Set<TaskId> standby = new TreeSet<>();
+        Set<TaskId> coming = new TreeSet<>();
         for (Groups.Participant each : threads) {
             if (each.given().userData() == null) continue;
             ThreadAssignment assignment = ThreadAssignment.read(each.given().userData());
             standby.addAll(assignment.standby().keySet());
+            coming.addAll(assignment.directions().coming());
             List<TopicPartition> partitions = List.copyOf(new TreeSet<>(each.given().partitions()));
             if (partitions.size() != assignment.active().size()) {
                 throw new Malformed(partitions.size() + " partitions for " + assignment.active().size() + " tasks");
@@ -56,8 +61,9 @@ public record Census(List<Process> processes) {
                 active.computeIfAbsent(assignment.active().get(i), _ -> new TreeSet<>()).add(partitions.get(i));
             }
         }
-        return new Process(id, ThreadSubscription.read(threads.getFirst().said().userData()).endpoint(),
-                threads.getFirst().host(), threads.size(), active, standby);
+        ThreadSubscription first = ThreadSubscription.read(threads.getFirst().said().userData());
+        return new Process(id, first.endpoint(), threads.getFirst().host(), threads.size(), active, standby, coming,
+                Announcement.of(first.tags()));
     }
 
     public int threads() {

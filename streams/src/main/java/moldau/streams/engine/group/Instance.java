@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import moldau.streams.processor.TaskId;
@@ -16,6 +17,9 @@ final class Instance {
     final List<ThreadMember> members = new ArrayList<>();
     final Set<TaskId> active = new TreeSet<>();
     final Set<TaskId> standby = new TreeSet<>();
+    /// Tasks that it is to run later.
+    final Set<TaskId> coming = new TreeSet<>();
+    Directions.Leave leave = Directions.Leave.UNHEARD;
 
     Instance(UUID processId) {
         this.processId = processId;
@@ -33,9 +37,23 @@ final class Instance {
     /// Records that would have to be applied before the task could run here; [#UNKNOWN] if nobody says
     /// how long its changelogs are.
     long lag(AssignableTask task) {
-        if (!task.isStateful() || runs(task)) return 0;
-        if (task.endOffsetSum() == AssignableTask.UNKNOWN) return UNKNOWN;
+        if (!task.isStateful() || members.stream().anyMatch(each -> each.processes(task))) return 0;
+        if (task.endOffsetSum() == AssignableTask.UNKNOWN) return runs(task) ? 0 : UNKNOWN;
         return Math.max(0, task.endOffsetSum() - applied(task));
+    }
+
+    boolean isReadyFor(AssignableTask task) {
+        return members.stream().anyMatch(each -> each.isReadyFor(task));
+    }
+
+    boolean is(Announcement.Mood mood) {
+        return members.stream().anyMatch(each -> each.announcement().mood() == mood);
+    }
+
+    /// Whether it ran the task before it was started anew, still has its state, and does not have it back yet.
+    boolean claims(AssignableTask task) {
+        return members.stream().anyMatch(each -> each.announcement().had().contains(task.id()))
+                && !runs(task) && hasState(task);
     }
 
     /// Whether there is some of the task's state here.
@@ -55,8 +73,10 @@ final class Instance {
         return active.contains(task) || standby.contains(task);
     }
 
-    /// Tags of the process; the same for all its threads.
+    /// Tags that the program has given to the process; the same for all its threads.
     Map<String, String> tags() {
-        return members.getFirst().subscription().tags();
+        Map<String, String> tags = new TreeMap<>(members.getFirst().subscription().tags());
+        tags.keySet().removeIf(each -> each.startsWith(Announcement.PREFIX));
+        return tags;
     }
 }

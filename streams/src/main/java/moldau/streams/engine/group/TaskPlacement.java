@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import moldau.streams.processor.TaskId;
 
 /// Which instance runs which task, and which keeps a copy of its state.
@@ -16,10 +17,16 @@ import moldau.streams.processor.TaskId;
 /// Each instance gets its share by the number of its threads, and keeps of what it has as much as
 /// fits. A task whose state would have to be fetched first stays where it is up to date; its new
 /// instance gets a standby to warm up, and the group rebalances again later.
+///
+/// An instance that is leaving has no share, and runs its tasks only until others are ready for them. One that has
+/// come back gets its share of the tasks that it had.
 final class TaskPlacement {
     private final List<AssignableTask> stateful = new ArrayList<>();
     private final List<AssignableTask> stateless = new ArrayList<>();
+    private final List<Instance> all;
+    /// Those that stay.
     private final List<Instance> instances;
+    private final List<Instance> leaving;
     private final AssignmentRules rules;
     private boolean isSettled = true;
 
@@ -31,16 +38,31 @@ final class TaskPlacement {
         for (ThreadMember each : members) {
             byProcess.computeIfAbsent(each.subscription().processId(), Instance::new).members.add(each);
         }
-        this.instances = List.copyOf(byProcess.values());
+        this.all = List.copyOf(byProcess.values());
+        Predicate<Instance> wantsToLeave = each -> each.is(Announcement.Mood.LEAVING);
+        boolean hasTaker = all.stream().anyMatch(wantsToLeave.negate().and(each -> !each.is(Announcement.Mood.PAUSED)));
+        this.leaving = hasTaker ? all.stream().filter(wantsToLeave).toList() : List.of();
+        this.instances = all.stream().filter(each -> !leaving.contains(each)).toList();
         this.rules = rules;
         runStateful();
         copy();
         runStateless();
+        leaving.forEach(this::seeOff);
+        if (all.stream().allMatch(wantsToLeave)) for (Instance each : all) each.leave = Directions.Leave.GO;
+    }
+
+    /// What it gives up stays open on standby until it has gone, so that no task waits for stores to close.
+    private void seeOff(Instance leaver) {
+        for (AssignableTask task : stateful) {
+            if (leaver.runs(task) && !leaver.active.contains(task.id())) leaver.standby.add(task.id());
+        }
+        boolean isThrough = leaver.active.isEmpty() && leaver.standby.isEmpty();
+        leaver.leave = isThrough ? Directions.Leave.GO : Directions.Leave.WAIT;
     }
 
     /// With what each is to do.
     List<Instance> instances() {
-        return instances;
+        return all;
     }
 
     /// Whether all tasks are where they are to stay. Else the group is to rebalance again once state
@@ -55,30 +77,37 @@ final class TaskPlacement {
         for (AssignableTask task : stateful) {
             Instance best = wanted.get(task.id());
             Instance ready = leastLagging(task, best);
-            if (best.lag(task) <= rules.lagAcceptable() || ready.lag(task) == best.lag(task)) {
+            if (lag(best, task) <= rules.lagAcceptable() || lag(ready, task) == lag(best, task)) {
                 best.active.add(task.id());
                 continue;
             }
             ready.active.add(task.id());
+            best.coming.add(task.id());
             isSettled = false;
-            if (warming < rules.warmupsMax()) {
+            // An instance that leaves cannot wait, and one that has come back has little to read.
+            if (leaving.contains(ready) || best.claims(task) || warming++ < rules.warmupsMax()) {
                 best.standby.add(task.id());
-                warming++;
             }
         }
     }
 
-    /// Where stateful tasks belong, whatever their state: first those that stay, then the others to
-    /// whoever has least to do.
+    private long lag(Instance instance, AssignableTask task) {
+        return instance.isReadyFor(task) ? Math.min(instance.lag(task), rules.lagAcceptable()) : instance.lag(task);
+    }
+
+    /// Where stateful tasks belong, whatever their state: first those that are claimed, then those that stay, then
+    /// the others to whoever has least to do.
     private Map<TaskId, Instance> spread() {
         int[] shares = Shares.of(stateful.size(), instances, Instance::threads,
-                each -> (int) stateful.stream().filter(each::runs).count());
+                each -> (int) stateful.stream().filter(task -> each.claims(task)
+                        || each.runs(task) && claimants(task).isEmpty()).count());
         Map<TaskId, Instance> wanted = new TreeMap<>();
         int[] counts = new int[shares.length];
+        giveBack(wanted, counts, shares);
         // Who has too many keeps some of each sub-topology, for their work differs.
         Comparator<AssignableTask> byPartition = Comparator.comparingInt(each -> each.id().partition());
         for (AssignableTask task : stateful.stream().sorted(byPartition).toList()) {
-            int holder = holder(task, counts, shares);
+            int holder = wanted.containsKey(task.id()) ? -1 : holder(task, counts, shares);
             if (holder < 0) continue;
             wanted.put(task.id(), instances.get(holder));
             counts[holder]++;
@@ -96,6 +125,26 @@ final class TaskPlacement {
         return wanted;
     }
 
+    private List<Instance> claimants(AssignableTask task) {
+        return instances.stream().filter(each -> each.claims(task)).toList();
+    }
+
+    /// Follows the claims of those who run too few, as far as they have room.
+    private void giveBack(Map<TaskId, Instance> wanted, int[] counts, int[] shares) {
+        int[] room = new int[shares.length];
+        for (int index = 0; index < shares.length; index++) {
+            room[index] = shares[index] - (int) stateful.stream().filter(instances.get(index)::runs).count();
+        }
+        for (AssignableTask task : stateful) {
+            for (Instance claimant : claimants(task)) {
+                int index = instances.indexOf(claimant);
+                if (room[index] <= 0 || wanted.putIfAbsent(task.id(), claimant) != null) continue;
+                room[index]--;
+                counts[index]++;
+            }
+        }
+    }
+
     /// Who has the task and room to keep it: who runs it, else who has its state nearly complete.
     private int holder(AssignableTask task, int[] counts, int[] shares) {
         int found = -1;
@@ -103,8 +152,8 @@ final class TaskPlacement {
             Instance each = instances.get(index);
             if (counts[index] >= shares[index]) continue;
             if (each.runs(task)) return index;
-            if (each.lag(task) > rules.lagAcceptable()) continue;
-            if (found < 0 || each.lag(task) < instances.get(found).lag(task)) found = index;
+            if (lag(each, task) > rules.lagAcceptable()) continue;
+            if (found < 0 || lag(each, task) < lag(instances.get(found), task)) found = index;
         }
         // Who runs it but has no room is to give it to somebody else, ready or not.
         return found;
@@ -113,7 +162,7 @@ final class TaskPlacement {
     private boolean isBetter(AssignableTask task, int index, int than, int[] counts) {
         int order = compareLoads(counts[index], instances.get(index), counts[than], instances.get(than));
         return order < 0
-                || order == 0 && instances.get(index).lag(task) < instances.get(than).lag(task);
+                || order == 0 && lag(instances.get(index), task) < lag(instances.get(than), task);
     }
 
     /// Compares tasks per thread.
@@ -124,7 +173,11 @@ final class TaskPlacement {
     private Instance leastLagging(AssignableTask task, Instance preferred) {
         Instance least = preferred;
         for (Instance each : instances) {
-            if (each.lag(task) < least.lag(task)) least = each;
+            if (lag(each, task) < lag(least, task)) least = each;
+        }
+        if (lag(least, task) <= rules.lagAcceptable()) return least;
+        for (Instance each : leaving) {
+            if (lag(each, task) < lag(least, task)) least = each;
         }
         return least;
     }
@@ -147,7 +200,7 @@ final class TaskPlacement {
     /// Who chose last may have had no choice: a copy that has nothing yet moves to where fewer are.
     private void even(AssignableTask task) {
         for (Instance from : instances) {
-            if (!from.standby.contains(task.id()) || from.lag(task) <= rules.lagAcceptable()) continue;
+            if (!from.standby.contains(task.id()) || lag(from, task) <= rules.lagAcceptable()) continue;
             for (Instance to : instances) {
                 if (to.has(task.id()) || from.standby.size() - to.standby.size() < 2) continue;
                 from.standby.remove(task.id());
@@ -162,14 +215,14 @@ final class TaskPlacement {
         int order = Integer.compare(apart(task, other), apart(task, one));
         if (order == 0) {
             int share = (stateful.size() * rules.standbys() + instances.size() - 1) / instances.size();
-            boolean oneKeeps = one.lag(task) <= rules.lagAcceptable() && one.standby.size() < share;
-            boolean otherKeeps = other.lag(task) <= rules.lagAcceptable() && other.standby.size() < share;
+            boolean oneKeeps = lag(one, task) <= rules.lagAcceptable() && one.standby.size() < share;
+            boolean otherKeeps = lag(other, task) <= rules.lagAcceptable() && other.standby.size() < share;
             order = Boolean.compare(otherKeeps, oneKeeps);
         }
         if (order == 0) {
             order = compareLoads(one.standby.size(), one, other.standby.size(), other);
         }
-        return order < 0 || order == 0 && one.lag(task) < other.lag(task);
+        return order < 0 || order == 0 && lag(one, task) < lag(other, task);
     }
 
     /// In how many tags an instance differs from all that have the task.

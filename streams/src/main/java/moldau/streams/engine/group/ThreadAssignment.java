@@ -25,7 +25,7 @@ import moldau.wire.WireWriter;
 /// @param nextRebalanceMs [#NEVER], [#AT_ONCE], or the time since 1970 at which to rebalance
 public record ThreadAssignment(int version, int latestVersion, List<TaskId> active,
         Map<TaskId, Set<TopicPartition>> standby, Map<HostInfo, Set<TopicPartition>> activeByHost,
-        Map<HostInfo, Set<TopicPartition>> standbyByHost, int error, long nextRebalanceMs) {
+        Map<HostInfo, Set<TopicPartition>> standbyByHost, int error, long nextRebalanceMs, Directions directions) {
     public static final int NONE = 0;
     /// A source topic is not there.
     public static final int MISSING_TOPIC = 1;
@@ -35,6 +35,17 @@ public record ThreadAssignment(int version, int latestVersion, List<TaskId> acti
 
     public static final long AT_ONCE = 0;
     public static final long NEVER = Long.MAX_VALUE;
+
+    /// Says that directions follow; Kafka Streams writes nothing there.
+    private static final int DIRECTIONS = 0x4D4F4C31;
+
+    /// As Kafka Streams makes it.
+    public ThreadAssignment(int version, int latestVersion, List<TaskId> active,
+            Map<TaskId, Set<TopicPartition>> standby, Map<HostInfo, Set<TopicPartition>> activeByHost,
+            Map<HostInfo, Set<TopicPartition>> standbyByHost, int error, long nextRebalanceMs) {
+        this(version, latestVersion, active, standby, activeByHost, standbyByHost, error, nextRebalanceMs,
+                Directions.NONE);
+    }
 
     /// For a thread that gets nothing, for this reason.
     public static ThreadAssignment nothing(int version, int error) {
@@ -67,6 +78,12 @@ public record ThreadAssignment(int version, int latestVersion, List<TaskId> acti
         write(out, standbyByHost, topics);
         out.int32(error);
         out.int64(nextRebalanceMs);
+        if (!directions.equals(Directions.NONE)) {
+            out.int32(DIRECTIONS);
+            out.int32(directions.leave().ordinal());
+            out.count(directions.coming().size(), false);
+            for (TaskId each : directions.coming()) write(out, each);
+        }
         return out.toBytes();
     }
 
@@ -128,7 +145,16 @@ public record ThreadAssignment(int version, int latestVersion, List<TaskId> acti
         Map<HostInfo, Set<TopicPartition>> activeByHost = byHost(in, topics);
         Map<HostInfo, Set<TopicPartition>> standbyByHost = byHost(in, topics);
         return new ThreadAssignment(version, latestVersion, active, standby, activeByHost, standbyByHost,
-                in.int32(), in.int64());
+                in.int32(), in.int64(), directions(in));
+    }
+
+    private static Directions directions(WireReader in) {
+        if (in.remaining() < Integer.BYTES || in.int32() != DIRECTIONS) return Directions.NONE;
+        int leave = in.int32();
+        Set<TaskId> coming = new TreeSet<>();
+        for (int left = in.count(false, 12); left > 0; left--) coming.add(task(in));
+        Directions.Leave[] known = Directions.Leave.values();
+        return new Directions(leave >= 0 && leave < known.length ? known[leave] : Directions.Leave.UNHEARD, coming);
     }
 
     private static TaskId task(WireReader in) {

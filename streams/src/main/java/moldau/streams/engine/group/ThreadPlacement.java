@@ -1,12 +1,14 @@
 package moldau.streams.engine.group;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import moldau.client.TopicPartition;
@@ -20,6 +22,9 @@ final class ThreadPlacement {
         final Set<TaskId> active = new TreeSet<>();
         final Set<TaskId> standby = new TreeSet<>();
     }
+
+    private static final List<BiPredicate<ThreadMember, AssignableTask>> HAS_OPEN =
+            List.of(ThreadMember::runs, ThreadMember::isReadyFor);
 
     private final Map<TaskId, AssignableTask> tasks = new HashMap<>();
     private final Map<String, MemberTasks> byMember = new LinkedHashMap<>();
@@ -68,15 +73,20 @@ final class ThreadPlacement {
         for (ThreadMember each : members) count += has.applyAsInt(each);
         int[] shares = Shares.of(count, members, _ -> 1, each -> has.applyAsInt(each)
                 + (int) ids.stream().filter(id -> each.runs(tasks.get(id))).count());
-        List<TaskId> moving = new ArrayList<>();
-        for (TaskId id : ids) {
-            boolean stays = false;
-            for (int index = 0; index < shares.length && !stays; index++) {
-                ThreadMember each = members.get(index);
-                stays = each.runs(tasks.get(id)) && has.applyAsInt(each) < shares[index];
-                if (stays) kind.apply(byMember.get(each.memberId())).add(id);
-            }
-            if (!stays) moving.add(id);
+        // Threads that are leaving need not be even.
+        if (instance.leave != Directions.Leave.UNHEARD) Arrays.fill(shares, count);
+        List<TaskId> moving = new ArrayList<>(ids);
+        // Stores would have to be closed and opened to go to another thread.
+        for (BiPredicate<ThreadMember, AssignableTask> hasOpen : HAS_OPEN) {
+            moving.removeIf(id -> {
+                for (int index = 0; index < shares.length; index++) {
+                    ThreadMember each = members.get(index);
+                    if (hasOpen.test(each, tasks.get(id)) && has.applyAsInt(each) < shares[index]) {
+                        return kind.apply(byMember.get(each.memberId())).add(id);
+                    }
+                }
+                return false;
+            });
         }
         for (TaskId id : moving) {
             ThreadMember least = members.getFirst();
@@ -98,6 +108,7 @@ final class ThreadPlacement {
             if (!isTaken) continue;
             isHandingOver = true;
             its.active.remove(id);
+            if (task.isStateful() && !instance.runs(task)) instance.coming.add(id);
             // State that is here is kept up meanwhile, unless a thread beside this one works on it.
             if (task.isStateful() && !instance.runs(task) && instance.hasState(task)) {
                 its.standby.add(id);

@@ -50,6 +50,8 @@ final class Application implements AutoCloseable {
     private final Hosts hosts = new Hosts();
     private final GlobalStores globals;
     private final IdleState idleState;
+    private final TaskClaims claims;
+    private final MoveReporter moves;
     private final String endpoint;
     /// All topics that tasks of this instance have read, for the patterns of the topology.
     private final Set<String> topicsRead = new TreeSet<>();
@@ -85,6 +87,8 @@ final class Application implements AutoCloseable {
                 (key, value) -> forTopics.put(key, String.valueOf(value)));
         this.topics = new InternalTopicSetup(
                 admin, config.getInt(StreamsConfig.REPLICATION_FACTOR_CONFIG), forTopics);
+        this.claims = new TaskClaims(directory);
+        this.moves = new MoveReporter(admin, id);
         this.globals = new GlobalStores(this, lastPlan, failed);
     }
 
@@ -138,6 +142,14 @@ final class Application implements AutoCloseable {
 
     IdleState idleState() {
         return idleState;
+    }
+
+    TaskClaims claims() {
+        return claims;
+    }
+
+    MoveReporter moves() {
+        return moves;
     }
 
     GlobalStores globals() {
@@ -247,6 +259,7 @@ final class Application implements AutoCloseable {
     public void close() {
         Cleanup cleanup = new Cleanup();
         cleanup.run(globals::end);
+        cleanup.run(moves::close);
         cleanup.run(admin::close);
         cleanup.run(world::close);
         cleanup.rethrow();

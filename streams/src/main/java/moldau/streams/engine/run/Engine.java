@@ -67,6 +67,8 @@ public final class Engine {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
     private static final ScopedValue<Engine> WORKS_FOR = ScopedValue.newInstance();
+    /// In less time a group does not even answer.
+    private static final long HAND_OVER_MS_MIN = 1_000;
 
     private final StreamsConfig config;
     private final Topology topology;
@@ -93,6 +95,7 @@ public final class Engine {
     private QueryEndpoint served;
     private Thread cleaner;
     private volatile boolean isPaused;
+    private volatile boolean isHandingOver;
     private volatile StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
     /// @param wallMs the time that processors are told
@@ -379,13 +382,25 @@ public final class Engine {
     ///
     /// @return false if they take longer, or the caller is one of them; they go on ending
     public boolean close(Duration timeout, GroupMembershipOperation membership) {
-        if (lifecycle.go(State.PENDING_SHUTDOWN)) endThreads(leavesGroup(membership));
+        if (lifecycle.go(State.PENDING_SHUTDOWN)) leave(TimeUnit.MILLISECONDS.convert(timeout), membership);
         if (isOwnThread()) return lifecycle.isOver();
         try {
             return lifecycle.awaitEnd(TimeUnit.MILLISECONDS.convert(timeout));
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }
+    }
+
+    /// Tasks with state go to other instances first, unless the program wants them to wait for this one.
+    private synchronized void leave(long timeoutMs, GroupMembershipOperation membership) {
+        long handOverMs = Math.min(config.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS), timeoutMs / 2);
+        isHandingOver = handOverMs >= HAND_OVER_MS_MIN && !isPaused
+                && membership != GroupMembershipOperation.REMAIN_IN_GROUP
+                && shown().stream().anyMatch(each -> each.isRunning() && !each.changelogs().isEmpty())
+                && (membership == GroupMembershipOperation.LEAVE_GROUP || !application.clients().isStatic())
+                && threads.values().stream().noneMatch(TaskLoop::isAlone);
+        if (isHandingOver) for (TaskLoop each : threads.values()) each.handOver(handOverMs, leavesGroup(membership));
+        else endThreads(leavesGroup(membership));
     }
 
     /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, or without
@@ -451,10 +466,15 @@ public final class Engine {
         if (state == State.CREATED) {
             throw new StreamsNotStartedException("The instance has not been started. Call start() first.");
         }
-        if (!lifecycle.isAlive()) {
+        if (!lifecycle.isAlive() && !stillHasTasks()) {
             throw new IllegalStateException("The instance is " + state + " and answers no more");
         }
         return queries;
+    }
+
+    /// Others send their questions here for as long as it hands over.
+    private boolean stillHasTasks() {
+        return isHandingOver && !isFinishing.get();
     }
 
     private synchronized Map<TaskLoop, ThreadState> states() {
@@ -494,7 +514,7 @@ public final class Engine {
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
         InstanceQueries.mustBeKnown(queries == null ? topology.blueprint().plan(config, List.of())
                 : application.lastPlan(), request.getStoreName());
-        if (lifecycle.state().hasStartedOrFinishedShuttingDown()) {
+        if (lifecycle.state().hasStartedOrFinishedShuttingDown() && !stillHasTasks()) {
             throw new StreamsStoppedException("The instance is " + lifecycle.state() + " and answers no more");
         }
         return queries().query(request);

@@ -3,6 +3,7 @@ package moldau.streams.engine.run;
 import java.util.HashSet;
 import java.util.Set;
 import moldau.client.TopicPartition;
+import moldau.streams.engine.task.Pace;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 
@@ -36,6 +37,8 @@ final class HeldTask {
     long countThen;
     /// Whether the group was told how far its stores are.
     boolean hasToldFilling;
+    /// At which its stores are filled in this stage.
+    Pace pace = new Pace();
 
     HeldTask(TaskId id, StreamTask task, Stage stage) {
         this.id = id;

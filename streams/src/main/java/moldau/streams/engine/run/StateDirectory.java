@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
@@ -37,6 +39,7 @@ final class StateDirectory implements AutoCloseable {
     private static final String LOCK = ".lock";
     private static final String PROCESS = "kafka-streams-process-metadata";
     private static final String MEMBERS = "moldau-group-members";
+    private static final String TASKS = "moldau-active-tasks";
     private static final Pattern PROCESS_ID = Pattern.compile("\"processId\"\\s*:\\s*\"([0-9a-fA-F-]{36})\"");
 
     private final Path path;
@@ -118,22 +121,39 @@ final class StateDirectory implements AutoCloseable {
     /// Notes which members of the group this process is, for [#formerMembers]. Called as often as they
     /// change.
     void note(Collection<String> memberIds) {
+        note(MEMBERS, memberIds, "after a crash the group will wait for this process");
+    }
+
+    /// Notes which tasks this process runs, for [#formerTasks].
+    void noteTasks(Set<TaskId> tasks) {
+        note(TASKS, List.of(Announcement.text(tasks)), "after a restart this instance may get other tasks");
+    }
+
+    private void note(String name, Collection<String> lines, String otherwise) {
         if (!isKept) return;
         try {
-            Path written = path.resolve(MEMBERS + ".tmp");
-            Files.write(written, memberIds);
-            Files.move(written, path.resolve(MEMBERS),
+            Path written = path.resolve(name + ".tmp");
+            Files.write(written, lines);
+            Files.move(written, path.resolve(name),
                     StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failure) {
-            LOG.warn("The members of the group could not be noted; after a crash it will wait for them",
-                    failure);
+            LOG.warn("{} could not be written: {}", path.resolve(name), otherwise, failure);
         }
+    }
+
+    /// The tasks that the process before ran when it was closed or killed.
+    Set<TaskId> formerTasks() {
+        return Announcement.tasks(String.join("", noted(TASKS)));
     }
 
     /// The members of the group that the process before was. It has ended, or the directory would be
     /// locked, so nobody needs to wait until the group has noticed.
     List<String> formerMembers() {
-        Path file = path.resolve(MEMBERS);
+        return noted(MEMBERS);
+    }
+
+    private List<String> noted(String name) {
+        Path file = path.resolve(name);
         if (!isKept || !Files.exists(file)) return List.of();
         try {
             return Files.readAllLines(file);
@@ -238,6 +258,7 @@ final class StateDirectory implements AutoCloseable {
             Trees.deleteAtOnce(path.resolve("global"));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
+            Files.deleteIfExists(path.resolve(TASKS));
         } catch (IOException failure) {
             throw new StreamsException("The state in " + path + " cannot be deleted: " + failure, failure);
         } finally {

@@ -15,6 +15,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.metrics.ThreadMeters;
@@ -40,6 +41,7 @@ final class StoreRestorer implements AutoCloseable {
     private final StandbyUpdateListener standbyListener;
     private final RestoreProgress progress;
     private final ThreadMeters meters;
+    private final long lagAcceptable;
     private final Map<TopicPartition, Replay> replays = new TreeMap<>();
     /// The next offset of each changelog, for other threads.
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
@@ -51,6 +53,7 @@ final class StoreRestorer implements AutoCloseable {
         this.meters = meters;
         this.application = application;
         this.consumer = consumer;
+        this.lagAcceptable = application.config().settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
         this.listener = application.hooks().restoreListener();
         this.standbyListener = application.hooks().standbyListener();
         this.progress = new RestoreProgress(thread, application.world().clock());
@@ -124,15 +127,43 @@ final class StoreRestorer implements AutoCloseable {
         return replays.values().stream().filter(each -> each.held == held).toList();
     }
 
-    /// How far the stores of a task are that is to run.
+    /// How far the stores of a task are; null if that is not known yet.
     Filling filling(HeldTask held) {
         long left = 0;
         long all = 0;
         for (Replay each : of(held)) {
-            left += Math.max(0, each.end - each.next);
-            all += each.end - each.begunAt;
+            long lag = lag(each);
+            if (lag < 0) return null;
+            left += lag;
+            all += Math.max(0, each.next + lag - each.begunAt);
         }
-        return new Filling(left, all);
+        return new Filling(left, all, false, held.pace.leftMs(left, application.world().clock().nowMs()));
+    }
+
+    /// Offsets still to be read; -1 if that is not known.
+    private long lag(Replay replay) {
+        return replay.end == Replay.NEVER ? consumer.lag(replay.changelog) : Math.max(0, replay.end - replay.next);
+    }
+
+    private boolean keepsUp(Replay replay) {
+        long lag = lag(replay);
+        return lag >= 0 && lag <= lagAcceptable;
+    }
+
+    /// The standby tasks that could run here now. Of the others [#hasCaughtUp] tells when they could.
+    Set<TaskId> ready() {
+        Set<TaskId> ready = new TreeSet<>();
+        Set<TaskId> behind = new TreeSet<>();
+        for (Replay each : replays.values()) if (each.isStandby) (keepsUp(each) ? ready : behind).add(each.held.id);
+        ready.removeAll(behind);
+        isCatchingUp |= !behind.isEmpty();
+        return ready;
+    }
+
+    /// Whether standby tasks are known to have much to read.
+    boolean isBehind() {
+        for (Replay each : replays.values()) if (each.isStandby && lag(each) > lagAcceptable) return true;
+        return false;
     }
 
     /// How far the changelogs have been read that are being read now. Any thread may ask.
@@ -142,16 +173,9 @@ final class StoreRestorer implements AutoCloseable {
 
     /// Whether the stores of standby tasks have come up to date since this was asked last: now their tasks
     /// could run here.
-    boolean hasCaughtUp(long lagAcceptable) {
-        if (!isCatchingUp) return false;
-        for (Replay each : replays.values()) {
-            if (!each.isStandby) continue;
-            if (each.isSource) {
-                if (each.end - each.next > lagAcceptable) return false;
-                continue;
-            }
-            long lag = consumer.lag(each.changelog);
-            if (lag < 0 || lag > lagAcceptable) return false;
+    boolean hasCaughtUp() {
+        if (!isCatchingUp || !replays.values().stream().allMatch(each -> !each.isStandby || keepsUp(each))) {
+            return false;
         }
         isCatchingUp = false;
         return true;
@@ -163,8 +187,10 @@ final class StoreRestorer implements AutoCloseable {
     }
 
     /// Reads on for a while.
-    void step(Duration timeout) {
-        if (replays.isEmpty()) return;
+    ///
+    /// @return whether records came
+    boolean step(Duration timeout) {
+        if (replays.isEmpty()) return false;
         followCommits();
         long fromNanos = application.world().clock().nowNanos();
         List<PolledRecords> came = consumer.poll(timeout);
@@ -176,6 +202,7 @@ final class StoreRestorer implements AutoCloseable {
             each.next = Math.max(each.next, Math.min(each.end, consumer.position(each.changelog)));
         }
         progress.told(replays.values());
+        return !came.isEmpty();
     }
 
     private void apply(Replay replay, List<ConsumerRecord<byte[], byte[]>> records) {

@@ -12,6 +12,7 @@ import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.engine.clients.SuppliedAssignor;
+import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.group.ThreadSubscription;
 import moldau.streams.errors.MissingSourceTopicException;
@@ -23,6 +24,9 @@ final class StreamsMember implements Assignor {
     private final Application application;
     private final GroupLeader leader;
     private final Supplier<Map<TaskId, Long>> offsetSums;
+    private final Supplier<Announcement> announce;
+    /// Whether it said so when it joined last.
+    private boolean isLeaving;
     private ThreadAssignment assignment = ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.NONE);
     private final Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
     private byte unique;
@@ -33,7 +37,8 @@ final class StreamsMember implements Assignor {
     private volatile int error = ThreadAssignment.NONE;
 
     /// @param offsetSums of the thread's tasks, as in [ThreadSubscription]
-    StreamsMember(Application application, Supplier<Map<TaskId, Long>> offsetSums) {
+    StreamsMember(Application application, Supplier<Map<TaskId, Long>> offsetSums, Supplier<Announcement> announce) {
+        this.announce = announce;
         this.application = application;
         this.leader = new GroupLeader(application);
         this.offsetSums = offsetSums;
@@ -59,6 +64,9 @@ final class StreamsMember implements Assignor {
         Map<String, String> tags = new LinkedHashMap<>();
         application.config().originalsWithPrefix(StreamsConfig.CLIENT_TAG_PREFIX).forEach(
                 (tag, value) -> tags.put(tag, String.valueOf(value)));
+        Announcement announcement = announce.get();
+        tags.putAll(announcement.tags());
+        isLeaving = announcement.mood() == Announcement.Mood.LEAVING;
         unique++;
         led = null;
         return new ThreadSubscription(application.directory().processId(),
@@ -119,6 +127,11 @@ final class StreamsMember implements Assignor {
     /// Whether this thread knows that the group has no other instance. Any thread may ask.
     boolean isAlone() {
         return isAlone;
+    }
+
+    /// Whether the leader was told that this thread is leaving.
+    boolean isLeaving() {
+        return isLeaving;
     }
 
     ThreadAssignment assignment() {

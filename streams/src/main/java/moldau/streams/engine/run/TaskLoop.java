@@ -24,6 +24,7 @@ import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.store.Cache;
@@ -44,6 +45,7 @@ final class TaskLoop implements Runnable {
     private static final Duration BESIDE = Duration.ofMillis(20);
     /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
     private static final long TELL_FILLING_MS = 3_000;
+    private static final long TELL_MOVES_MS = 500;
     /// Programs say "never" with the largest number, which cannot be added to a time.
     static final long NEVER_MS = Long.MAX_VALUE / 2;
     private static final long IDLE_SEND_MS = 5;
@@ -75,6 +77,8 @@ final class TaskLoop implements Runnable {
     private RepartitionPurger purger;
     private volatile boolean isEnding;
     private volatile boolean leavesGroup;
+    /// Null unless the instance is being closed, and hands its tasks over.
+    private volatile Departure departure;
     private volatile boolean isPaused;
     private volatile long uncommittedBytesMax = Long.MAX_VALUE;
     private boolean isClosed;
@@ -86,6 +90,7 @@ final class TaskLoop implements Runnable {
     private long commitAtMs;
     private long standbyAtMs;
     private long tellFillingAtMs;
+    private long tellMovesAtMs;
     private long sentAtMs;
     private int cameCount;
     private long failingSinceMs = -1;
@@ -104,7 +109,13 @@ final class TaskLoop implements Runnable {
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
                 () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
-        this.member = new StreamsMember(application, () -> tasks.offsetSums());
+        this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
+    }
+
+    private Announcement announcement() {
+        Announcement.Mood mood = departure != null ? Announcement.Mood.LEAVING
+                : isPaused ? Announcement.Mood.PAUSED : Announcement.Mood.WORKING;
+        return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(), "", "");
     }
 
     String name() {
@@ -136,6 +147,7 @@ final class TaskLoop implements Runnable {
             close(response == null);
         } finally {
             meters.close();
+            application.claims().ended(number);
             watch.ended(this, isReplaced);
             ended.countDown();
         }
@@ -214,6 +226,8 @@ final class TaskLoop implements Runnable {
             default -> member.throwRefusal();
         }
         followUp.assigned(assignment.nextRebalanceMs(), clock.wallMs());
+        if (member.isLeaving()) departure.answered(assignment.directions().leave(), clock.nowMs());
+        else application.claims().assigned(number, member.active().keySet(), assignment.directions().coming());
         application.hosts().learn(assignment);
         watch.isMember(this, consumer.membership().memberId());
         isAssigned = true;
@@ -257,20 +271,40 @@ final class TaskLoop implements Runnable {
 
     private void work() {
         abortIfDue();
+        boolean isResting = departure != null && !depart();
+        if (isEnding) return;
         boolean isRestoring = !isPaused && tasks.isRestoring();
-        receive(isRestoring ? Duration.ZERO : patience());
+        receive(isRestoring ? Duration.ZERO : isResting ? BESIDE : patience());
         if (isEnding) return;
         abortIfDue();
         if (tasks.isWaiting()) tasks.open();
         restore(!isPaused && tasks.isRestoring());
         if (isAssigned && !tasks.isWaiting() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
-        if (!isPaused && !isFull()) process();
+        if (!isPaused && !isResting && !isFull()) process();
         regulate();
         commitInTime();
         purger.purge();
         if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
         sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
+    }
+
+    /// @return whether the tasks are to process records meanwhile
+    private boolean depart() {
+        Departure.Next next = departure.next(clock.nowMs(), consumer.isSettled());
+        switch (next) {
+            case WORK, REST -> { }
+            case ASK -> {
+                commit(Set.of());
+                consumer.rejoin();
+            }
+            case LEAVE -> end(true);
+            case GIVE_UP -> {
+                LOG.info("{} ends with its tasks: no other instance has taken them over in time", name);
+                end(false);
+            }
+        }
+        return next == Departure.Next.WORK;
     }
 
     private void abortIfDue() {
@@ -323,6 +357,7 @@ final class TaskLoop implements Runnable {
     private Duration patience() {
         long waitMs = settings.get(StreamsSettings.POLL_MS);
         if (isPaused || isFull()) return Duration.ofMillis(waitMs);
+        if (restorer.isBehind()) waitMs = Math.min(waitMs, 1);
         long programMs = programClock.getAsLong();
         for (HeldTask each : tasks.all()) {
             if (!each.isRunning()) continue;
@@ -335,11 +370,19 @@ final class TaskLoop implements Runnable {
 
     private void restore(boolean isUrgent) {
         long nowMs = clock.nowMs();
-        if (!isPaused && (isUrgent || nowMs >= standbyAtMs)) {
+        if (!isPaused && (isUrgent || nowMs >= standbyAtMs || restorer.isBehind())) {
             standbyAtMs = nowMs + settings.get(StreamsSettings.POLL_MS);
             tasks.startComplete(false);
             restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
-            if (restorer.hasCaughtUp(settings.get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG))) watch.copiesCaughtUp();
+            // Running tasks have turns of poll.ms, and state that they wait to move with gets as much.
+            boolean hasMore = true;
+            while (hasMore && restorer.isBehind()
+                    && clock.nowMs() < standbyAtMs) hasMore = restorer.step(Duration.ZERO);
+            if (restorer.hasCaughtUp()) watch.copiesCaughtUp();
+        }
+        if (nowMs >= tellMovesAtMs) {
+            tellMovesAtMs = nowMs + TELL_MOVES_MS;
+            tasks.tellMoves(member.assignment().directions().coming());
         }
         tasks.startComplete(isPaused);
         if (!isUrgent) {
@@ -447,6 +490,13 @@ final class TaskLoop implements Runnable {
     void end(boolean leavesGroup) {
         if (leavesGroup) this.leavesGroup = true;
         isEnding = true;
+        if (consumer != null) consumer.wakeup();
+    }
+
+    /// As [#end], when others have its tasks or the time is over.
+    void handOver(long timeoutMs, boolean leavesGroup) {
+        if (leavesGroup) this.leavesGroup = true;
+        departure = new Departure(clock.nowMs() + Math.min(timeoutMs, NEVER_MS));
         if (consumer != null) consumer.wakeup();
     }
 

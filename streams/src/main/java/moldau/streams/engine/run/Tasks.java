@@ -17,6 +17,8 @@ import moldau.streams.engine.group.ThreadSubscription;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.run.HeldTask.Stage;
 import moldau.streams.engine.task.Cleanup;
+import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.Pace;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.topology.SubTopology;
@@ -147,6 +149,8 @@ final class Tasks {
         if (task.isRunning()) task.task.rest();
         task.stage = task.stage == Stage.STANDBY ? Stage.RESTORING : Stage.STANDBY;
         task.isPrepared = false;
+        task.pace = new Pace();
+        application.moves().arrived(task.id);
         readers.values().removeIf(each -> each == task);
     }
 
@@ -212,6 +216,20 @@ final class Tasks {
         }
     }
 
+    /// Has it noted how far the stores are of standby tasks that are to run here.
+    void tellMoves(Set<TaskId> coming) {
+        for (HeldTask each : held.values()) {
+            if (each.stage != Stage.STANDBY || !each.isPrepared || each.task.changelogs().isEmpty()) continue;
+            Filling filling = coming.contains(each.id) ? restorer.filling(each) : null;
+            if (filling == null) application.moves().arrived(each.id);
+            else application.moves().moving(each.id, firstChangelog(each), filling);
+        }
+    }
+
+    private static TopicPartition firstChangelog(HeldTask task) {
+        return task.task.changelogs().stream().map(StreamTask.ChangelogState::changelog).sorted().toList().getFirst();
+    }
+
     /// Starts the tasks whose stores are complete.
     ///
     /// @param isPaused then only those start that have no stores to fill
@@ -253,6 +271,7 @@ final class Tasks {
         // The stores of a task that does not run have what their changelogs say.
         boolean isClean = isCommitted || !task.isRunning();
         held.remove(task.id);
+        application.moves().arrived(task.id);
         meters.taskClosed();
         show();
         readers.values().removeIf(each -> each == task);

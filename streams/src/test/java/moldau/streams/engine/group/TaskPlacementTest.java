@@ -31,8 +31,13 @@ class TaskPlacementTest {
         final Map<String, Set<TaskId>> running = new HashMap<>();
         final Map<Integer, Map<TaskId, Long>> state = new HashMap<>();
         AssignmentRules rules = new AssignmentRules(10_000, 2, 0, List.of());
+        final Map<Integer, Announcement.Mood> moods = new HashMap<>();
+        final Map<Integer, Set<TaskId>> had = new HashMap<>();
+        final Map<Integer, Directions.Leave> answers = new HashMap<>();
         boolean isSettled;
         int moved;
+        /// How often a task was given to where it has to wait for its state.
+        int cold;
 
         Group with(int subTopologies, int partitions, boolean stateful) {
             int from = jobs.size();
@@ -63,8 +68,39 @@ class TaskPlacementTest {
                 if (processes.get(each.getKey()) == process) sums.keySet().removeAll(each.getValue());
             }
             for (TaskId each : running.getOrDefault(member, Set.of())) sums.put(each, ThreadSubscription.RUNNING);
-            return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0,
-                    Map.of("zone", "z" + process % 2)), owned.getOrDefault(member, Set.of()));
+            Map<String, String> tags = new Announcement(moods.getOrDefault(process, Announcement.Mood.WORKING),
+                    had.getOrDefault(process, Set.of()), Set.of(), "", "").tags();
+            tags.put("zone", "z" + process % 2);
+            return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0, tags),
+                    owned.getOrDefault(member, Set.of()));
+        }
+
+        /// The tasks with state that run at a process.
+        Set<TaskId> at(int process) {
+            Set<TaskId> tasks = new TreeSet<>();
+            running.forEach((member, its) -> tasks.addAll(processes.get(member) == process ? its : Set.of()));
+            tasks.retainAll(jobs.stream().filter(AssignableTask::isStateful).map(AssignableTask::id).toList());
+            return tasks;
+        }
+
+        /// Closes a process, and starts it again when its state has grown old.
+        void deploy(int process) {
+            Set<TaskId> before = at(process);
+            List<String> members = processes.keySet().stream().filter(each -> processes.get(each) == process).toList();
+            moods.put(process, Announcement.Mood.LEAVING);
+            for (int rounds = 0; answers.get(process) != Directions.Leave.GO; rounds++) {
+                assertTrue(rounds < 5, "is not let go");
+                shareOut();
+            }
+            assertEquals(Set.of(), at(process));
+            gone(process);
+            settle();
+            moods.remove(process);
+            had.put(process, before);
+            state.get(process).replaceAll((_, _) -> END / 2);
+            for (String each : members) thread(each, process);
+            settle();
+            had.remove(process);
         }
 
         /// One rebalance, and what members do after it.
@@ -74,6 +110,10 @@ class TaskPlacementTest {
             ThreadPlacement seating = new ThreadPlacement(jobs, placement.instances());
             isSettled = placement.isSettled() && !seating.isHandingOver();
             check(placement, seating);
+            for (Instance each : placement.instances()) {
+                answers.put((int) each.processId.getLeastSignificantBits(), each.leave);
+                for (TaskId task : each.active) if (byId(task).isStateful() && each.lag(byId(task)) > 0) cold++;
+            }
             Map<TaskId, AssignableTask> byId = new HashMap<>();
             for (AssignableTask each : jobs) byId.put(each.id(), each);
             seating.byMember().forEach((member, seat) -> {
@@ -88,6 +128,10 @@ class TaskPlacementTest {
                 for (TaskId each : seat.active) if (byId.get(each).isStateful()) its.put(each, END);
                 for (TaskId each : seat.standby) its.put(each, END);
             });
+        }
+
+        private AssignableTask byId(TaskId task) {
+            return jobs.stream().filter(each -> each.id().equals(task)).findFirst().orElseThrow();
         }
 
         private void check(TaskPlacement placement, ThreadPlacement seating) {
@@ -171,6 +215,44 @@ class TaskPlacementTest {
 
         assertEquals(3, group.moved);
         assertTrue(group.most() <= 5, "spread over both");
+    }
+
+    @Test
+    void inADeploymentNoTaskWaitsForStateAndEachInstanceGetsItsOwnBack() {
+        for (int seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            Group group = new Group().with(1 + random.nextInt(2), 4 + random.nextInt(9), true)
+                    .with(random.nextInt(2), 3, false);
+            group.rules = new AssignmentRules(10_000, 1, random.nextInt(2), List.of());
+            int count = 2 + random.nextInt(3);
+            int threads = 1 + random.nextInt(2);
+            for (int i = 0; i < count * threads; i++) group.thread("m" + i, i % count);
+            group.settle();
+            group.cold = 0;
+            for (int process = 0; process < count; process++) {
+                Set<TaskId> before = group.at(process);
+                group.deploy(process);
+                assertTrue(group.at(process).containsAll(before), "seed " + seed);
+            }
+            assertEquals(0, group.cold, "seed " + seed);
+        }
+    }
+
+    @Test
+    void nobodyWaitsForOthersThatLeaveTooOrArePaused() {
+        Group group = new Group().with(1, 4, true);
+        group.thread("a", 1);
+        group.thread("b", 2);
+        group.settle();
+        group.moved = 0;
+        group.moods.putAll(Map.of(1, Announcement.Mood.LEAVING, 2, Announcement.Mood.PAUSED));
+        group.shareOut();
+        assertEquals(Directions.Leave.UNHEARD, group.answers.get(1));
+
+        group.moods.put(2, Announcement.Mood.LEAVING);
+        group.shareOut();
+        assertEquals(Map.of(1, Directions.Leave.GO, 2, Directions.Leave.GO), group.answers);
+        assertEquals(0, group.moved);
     }
 
     @Test

@@ -1,0 +1,75 @@
+package moldau.cli.stream;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.ProgressLine;
+import moldau.client.Refused;
+import moldau.streams.engine.group.Census;
+import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.MoveNote;
+import moldau.streams.processor.TaskId;
+
+/// A task whose state is on its way to the instance that is to run it.
+///
+/// @param from who runs it meanwhile; null if nobody does
+/// @param filling null if that instance has not said how far it is
+record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling filling) {
+    static List<TaskMove> of(ClusterClients cluster, RunningApplication application) {
+        Map<TaskId, Filling> noted = noted(cluster, application.id());
+        List<Census.Process> processes = application.census().processes();
+        List<TaskMove> moves = new ArrayList<>();
+        for (Census.Process to : processes) {
+            for (TaskId task : to.coming()) {
+                Census.Process from =
+                        processes.stream().filter(each -> each.active().containsKey(task)).findFirst().orElse(null);
+                moves.add(new TaskMove(task, from, to, noted.remove(task)));
+            }
+        }
+        // A task may have been given to an instance that fetches a snapshot first.
+        for (Census.Process to : processes) {
+            for (TaskId task : to.active().keySet()) {
+                Filling filling = noted.get(task);
+                if (filling != null && filling.areBytes()) moves.add(new TaskMove(task, null, to, filling));
+            }
+        }
+        moves.sort(Comparator.comparing(TaskMove::task));
+        return moves;
+    }
+
+    private static Map<TaskId, Filling> noted(ClusterClients cluster, String application) {
+        Map<TaskId, Filling> noted = new HashMap<>();
+        try {
+            cluster.admin().groups().committed(MoveNote.group(application)).forEach((changelog, at) -> {
+                MoveNote note = MoveNote.read(changelog.partition(), at.metadata(), System.currentTimeMillis());
+                if (note != null) noted.put(note.task(), note.filling());
+            });
+            return noted;
+        } catch (Refused _) {
+            // One who may not see that group is told what moves, and that the rest is unknown.
+            return new HashMap<>();
+        }
+    }
+
+    /// Whether it has not begun: only `max.warmup.replicas` move at a time.
+    boolean isQueued() {
+        return !to.standby().contains(task) && !to.active().containsKey(task);
+    }
+
+    String left() {
+        if (filling == null) return isQueued() ? "waits for its turn" : "unknown";
+        if (filling.areBytes()) return ProgressLine.size(filling.left()) + " of " + ProgressLine.size(filling.all());
+        return String.format(Locale.ROOT, "%,d of %,d records", filling.left(), filling.all());
+    }
+
+    /// @param ms as in [Filling#leftMs]
+    static String time(long ms) {
+        if (ms == Filling.UNKNOWN) return "unknown";
+        long seconds = Math.ceilDiv(ms, 1_000);
+        return seconds < 120 ? seconds + " s" : Math.ceilDiv(seconds, 60) + " min";
+    }
+}

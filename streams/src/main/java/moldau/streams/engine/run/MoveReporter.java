@@ -1,0 +1,101 @@
+package moldau.streams.engine.run;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.MoveNote;
+import moldau.streams.processor.TaskId;
+import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets those who look at the application see how far state is on its way to this instance: see [MoveNote]. It has a
+/// thread while state moves, so that no task waits for it.
+final class MoveReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(MoveReporter.class);
+    /// A move that takes less leaves no trace.
+    private static final long EVERY_MS = 2_000;
+
+    private final Admin admin;
+    private final String group;
+    private final Map<TaskId, Move> moves = new ConcurrentHashMap<>();
+    private Thread thread;
+    private boolean isOver;
+
+    private record Move(TopicPartition changelog, Filling filling) {}
+
+    MoveReporter(Admin admin, String applicationId) {
+        this.admin = admin;
+        this.group = MoveNote.group(applicationId);
+    }
+
+    /// @param changelog the task's first
+    synchronized void moving(TaskId task, TopicPartition changelog, Filling filling) {
+        if (isOver) return;
+        moves.put(task, new Move(changelog, filling));
+        if (thread == null) thread = Thread.ofVirtual().name("moves-" + group).start(this::report);
+    }
+
+    void arrived(TaskId task) {
+        moves.remove(task);
+    }
+
+    private void report() {
+        Set<TopicPartition> noted = new HashSet<>();
+        try {
+            do {
+                Thread.sleep(EVERY_MS);
+                note(noted);
+            } while (goesOn(noted));
+        } catch (InterruptedException _) {
+            LOG.debug("Notes in {} are left to grow old", group);
+        }
+    }
+
+    private synchronized boolean goesOn(Set<TopicPartition> noted) {
+        if (!isOver && !(moves.isEmpty() && noted.isEmpty())) return true;
+        thread = null;
+        return false;
+    }
+
+    /// @param noted where there are notes of this instance
+    private void note(Set<TopicPartition> noted) {
+        Map<TopicPartition, OffsetAndMetadata> notes = new HashMap<>();
+        for (TopicPartition each : noted) notes.put(each, new OffsetAndMetadata(0, ""));
+        noted.clear();
+        moves.forEach((task, move) -> {
+            noted.add(move.changelog);
+            notes.put(move.changelog,
+                    new OffsetAndMetadata(0, new MoveNote(task, move.filling).text(System.currentTimeMillis())));
+        });
+        if (notes.isEmpty()) return;
+        try {
+            if (admin.groups().commitOffsets(group, notes).containsValue(Errors.GROUP_AUTHORIZATION_FAILED)) refused();
+            // Another instance that has notes there makes them anew in a moment.
+            else if (noted.isEmpty()) admin.groups().delete(group);
+        } catch (Refused failure) {
+            if (failure.code() == Errors.GROUP_AUTHORIZATION_FAILED && !noted.isEmpty()) refused();
+        } catch (Unreachable failure) {
+            LOG.debug("Moves could not be noted in {}: {}", group, failure.getMessage());
+        }
+    }
+
+    private synchronized void refused() {
+        LOG.info("This instance may not use the group {}, so moldau stream describe cannot say how far state has"
+                + " moved. Allow it to read and delete groups that begin with the application.id.", group);
+        isOver = true;
+    }
+
+    synchronized void close() {
+        isOver = true;
+        if (thread != null) thread.interrupt();
+    }
+}
