@@ -23,6 +23,7 @@ import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.config.StreamsGroupConfigs;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
@@ -131,6 +132,7 @@ final class BrokerLoop {
         var shareConfigs = new ShareGroupConfigs(configs, shard::image);
         var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
+                new StreamsGroupConfigs(configs, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop());

@@ -53,6 +53,11 @@ public final class Access {
                 .allows(whom, AclOperation.READ, ResourceType.TOPIC, topic);
     }
 
+    /// Whether the asker may make a topic, by a right to the cluster or to its name.
+    public boolean mayCreate(String topic) {
+        return sees(AclOperation.CREATE) || sees(AclOperation.CREATE, ResourceType.TOPIC, topic);
+    }
+
     ClusterImage image() {
         return image;
     }

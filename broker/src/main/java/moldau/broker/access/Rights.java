@@ -45,6 +45,9 @@ import moldau.wire.message.ShareAcknowledgeRequest;
 import moldau.wire.message.ShareFetchRequest;
 import moldau.wire.message.ShareGroupDescribeRequest;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupDescribeRequest;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.WriteTxnMarkersRequest;
@@ -66,11 +69,6 @@ public final class Rights {
 
         /// Rights to what a question names; `screen` tells what is left of it.
         record OfNamed(Screen screen) implements Right {}
-
-        /// Not offered yet by any node of ours: for super users only, should it be asked all the same.
-        enum Unsaid implements Right {
-            UNSAID
-        }
     }
 
     /// Looks at one question.
@@ -138,8 +136,12 @@ public final class Rights {
             case CONSUMER_GROUP_HEARTBEAT ->
                     named(ConsumerGroupHeartbeatRequest.class, GroupScreens::consumerHeartbeat);
             case CONSUMER_GROUP_DESCRIBE -> named(ConsumerGroupDescribeRequest.class, GroupScreens::describeConsumers);
-            case STREAMS_GROUP_HEARTBEAT, STREAMS_GROUP_DESCRIBE, STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
-                    Right.Unsaid.UNSAID;
+
+            // Streams groups.
+            case STREAMS_GROUP_HEARTBEAT -> named(StreamsGroupHeartbeatRequest.class, StreamsScreens::heartbeat);
+            case STREAMS_GROUP_DESCRIBE -> named(StreamsGroupDescribeRequest.class, StreamsScreens::describe);
+            case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
+                    named(StreamsGroupTopologyDescriptionUpdateRequest.class, StreamsScreens::describeTopology);
 
             // Share groups.
             case SHARE_GROUP_HEARTBEAT -> named(ShareGroupHeartbeatRequest.class, ShareScreens::heartbeat);
@@ -189,7 +191,6 @@ public final class Rights {
             case Right.OfCluster it -> access.may(it.operation())
                     ? Screened.all(question) : Screened.refused(Refusals.whole(question, access.version()));
             case Right.OfNamed it -> it.screen().screen(access, question);
-            case Right.Unsaid _ -> throw new IllegalStateException("nobody knows who may " + question.api());
         };
     }
 }

@@ -143,9 +143,14 @@ public final class BrokerApis {
         table.put(Api.DESCRIBE_GROUPS, admin::describe);
         table.put(Api.LIST_GROUPS, admin::list);
         table.put(Api.DELETE_GROUPS, admin::delete);
-        var consumers = new ConsumerGroups(routing, parts.shards(), parts.settings()
-                .get(GroupCoordinatorSettings.GROUP_COORDINATOR_REBALANCE_PROTOCOLS).contains("consumer"));
+        List<String> protocols = parts.settings().get(GroupCoordinatorSettings.GROUP_COORDINATOR_REBALANCE_PROTOCOLS);
+        var consumers = new ConsumerGroups(routing, parts.shards(), protocols.contains("consumer"));
         table.put(Api.CONSUMER_GROUP_HEARTBEAT, consumers::heartbeat);
         table.put(Api.CONSUMER_GROUP_DESCRIBE, consumers::describe);
+        var streams = new StreamsGroupApis(
+                routing, parts.shards(), parts.locals().size(), parts.controller(), protocols.contains("streams"));
+        table.put(Api.STREAMS_GROUP_HEARTBEAT, streams::heartbeat);
+        table.put(Api.STREAMS_GROUP_DESCRIBE, streams::describe);
+        table.put(Api.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, StreamsGroupApis::describeTopology);
     }
 }

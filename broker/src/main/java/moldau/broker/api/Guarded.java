@@ -69,6 +69,7 @@ final class Guarded implements Handler {
             if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
                 request.readingOnly(access.readable(policy));
             }
+            if (api == Api.STREAMS_GROUP_HEARTBEAT) request.creatingOnly(access::mayCreate);
             handler.handle(request, responder);
         } else {
             handler.handle(request.with(bytes(screened.question(), request.version())),

@@ -25,6 +25,7 @@ public final class WithoutEffect {
     private static final String LOOPS =
             "the loops do this work: moldau.loops says how many there are";
     private static final String NOT_ASKING = "no node logs in by OAUTHBEARER yet, clients do";
+    private static final String NO_WARM_UP = "streams groups give out no warm-up tasks";
     private static final String ANY_KEYS = "a keystore may be exchanged for one of any other name";
 
     /// Reasons by key, or by its beginning.
@@ -46,7 +47,12 @@ public final class WithoutEffect {
                     "share state is written uncompressed"),
             Map.entry(ShareGroupSettings.SHARE_COORDINATOR_THREADS.key(), LOOPS),
             Map.entry("share.fetch.purgatory.", NOTHING_PILES_UP),
-            Map.entry("group.streams.", "there are no streams groups yet"),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS.key(), "streams groups are assigned by sticky"),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE.key(), LOOPS),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_MAX_WARMUP_REPLICAS.key(), NO_WARM_UP),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_NUM_WARMUP_REPLICAS.key(), NO_WARM_UP),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS.key(),
+                    "no descriptions of topologies are kept"),
             Map.entry("log.remote.", "there is no tiered storage yet"),
             Map.entry("remote.", "there is no tiered storage yet"),
             Map.entry(TieringSettings.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE.key(), "there is no tiered storage yet"),

@@ -1,6 +1,7 @@
 package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.state.cluster.ClusterImage;
@@ -21,6 +22,7 @@ public final class Request {
     /// On whose behalf a broker asks; null: on that of who connected.
     private final Asker passedOn;
     private Readable readable;
+    private Predicate<String> creatable = _ -> true;
     private boolean byFollower;
     private Bill bill;
 
@@ -78,6 +80,15 @@ public final class Request {
     /// @return null if all
     public Readable readable() {
         return readable;
+    }
+
+    /// It is by somebody in whose name only these topics may be made. Said before it is handled.
+    public void creatingOnly(Predicate<String> creatable) {
+        this.creatable = creatable;
+    }
+
+    public Predicate<String> creatable() {
+        return creatable;
     }
 
     /// The request that lies in `data`, header and all, as if it had come by this one's connection

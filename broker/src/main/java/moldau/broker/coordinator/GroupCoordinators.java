@@ -19,6 +19,7 @@ import moldau.state.group.GroupLimits;
 import moldau.state.group.GroupRecord;
 import moldau.state.group.GroupRecords;
 import moldau.state.group.ShareLimits;
+import moldau.state.group.StreamsLimits;
 import moldau.wire.WireWriter;
 
 /// The group coordinators of one shard: one for each partition of `__consumer_offsets` that we lead
@@ -40,13 +41,12 @@ public final class GroupCoordinators implements Component {
 
     public GroupCoordinators(
             Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
-                    int commitTimeoutMs,
-            Random random,
+            StreamsLimits.OfGroup streamsLimits, int commitTimeoutMs, Random random,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
         this.coordinators = new Coordinators<>(CoordinatorTopics.OFFSETS, FORMAT, () -> {
-            var machine = new GroupCoordinator(limits, consumerLimits, shareLimits, topics, random);
+            var machine = new GroupCoordinator(limits, consumerLimits, shareLimits, streamsLimits, topics, random);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;
         }, commitTimeoutMs, cannotLoad);

@@ -34,24 +34,13 @@ final class Commits {
         this.topics = topics;
     }
 
-    /// Whether someone may commit: for all partitions, or for those it has had for long enough.
-    ///
-    /// @param member of a consumer group, which speaks in `epoch`; null if that does not matter
-    private record Right(short error, ConsumerMember member, int epoch) {
+    /// Whether someone may commit: for all partitions, or for those it has had for long enough. A commit of an older
+    /// epoch may come late: it counts for what the member has had since then without a break (KIP-1251).
+    private interface Right {
+        short of(Uuid topic, int partition);
+
         static Right all(short error) {
-            return new Right(error, null, -1);
-        }
-
-        /// A commit of an older epoch may come late: it counts for what the member has had since
-        /// then without a break (KIP-1251).
-        short of(Uuid topic, int partition) {
-            if (error != Errors.NONE || member == null || epoch == member.epoch()) return error;
-            int since = member.standing().held().since(topic, partition);
-            return since < 0 || since > epoch ? tooOld(member) : Errors.NONE;
-        }
-
-        static short tooOld(ConsumerMember member) {
-            return member.isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
+            return (_, _) -> error;
         }
     }
 
@@ -118,7 +107,10 @@ final class Commits {
                         : check(group, request.memberId(), generation, false);
             }
             case ShareGroup _ -> Right.all(Errors.GROUP_ID_NOT_FOUND);
-            case OtherGroup other -> Right.all(check(other, request.memberId(), generation));
+            case StreamsGroup group ->
+                    group.members().containsKey(request.memberId()) && caller.version() < MEMBER_EPOCHS_SINCE
+                            ? Right.all(Errors.UNSUPPORTED_VERSION)
+                            : check(group, request.memberId(), generation, false);
             case ClassicGroup group -> {
                 short error = check(
                         group, request.memberId(), request.groupInstanceId(), generation, false);
@@ -138,15 +130,22 @@ final class Commits {
         if (epoch < 0 && memberId.isEmpty() && transactional) return Right.all(Errors.NONE);
         ConsumerMember member = group.member(memberId);
         if (member == null) return Right.all(Errors.UNKNOWN_MEMBER_ID);
-        return epoch > member.epoch()
-                ? Right.all(Right.tooOld(member))
-                : new Right(Errors.NONE, member, epoch);
+        short tooOld = member.isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
+        if (epoch >= member.epoch()) return Right.all(epoch == member.epoch() ? Errors.NONE : tooOld);
+        return (topic, partition) -> {
+            int since = member.standing().held().since(topic, partition);
+            return since < 0 || since > epoch ? tooOld : Errors.NONE;
+        };
     }
 
-    /// Members of streams groups are not led by us.
-    private static short check(OtherGroup group, String memberId, int generation) {
-        if (group.isEmpty() && generation < 0) return Errors.NONE;
-        return group.hasMember(memberId) ? Errors.STALE_MEMBER_EPOCH : Errors.UNKNOWN_MEMBER_ID;
+    /// As for consumer groups; a member has a partition as long as it runs the task that reads it.
+    private Right check(StreamsGroup group, String memberId, int epoch, boolean transactional) {
+        if (epoch < 0 && (group.isEmpty() || memberId.isEmpty() && transactional)) return Right.all(Errors.NONE);
+        if (!group.members().containsKey(memberId)) return Right.all(Errors.UNKNOWN_MEMBER_ID);
+        int current = group.standing(memberId).epoch();
+        if (epoch >= current) return Right.all(epoch == current ? Errors.NONE : Errors.STALE_MEMBER_EPOCH);
+        return (topic, partition) -> group.hasRun(memberId, topics.name(topic), partition, epoch)
+                ? Errors.NONE : Errors.STALE_MEMBER_EPOCH;
     }
 
     /// Who may commit: to an empty group anyone who claims no membership; else its members, in the
@@ -223,7 +222,7 @@ final class Commits {
                     : Errors.ILLEGAL_GENERATION);
             case ConsumerGroup group -> check(group, request.memberId(), generation, true);
             case ShareGroup _ -> Right.all(Errors.GROUP_ID_NOT_FOUND);
-            case OtherGroup other -> Right.all(check(other, request.memberId(), generation));
+            case StreamsGroup group -> check(group, request.memberId(), generation, true);
             case ClassicGroup group -> Right.all(check(
                     group, request.memberId(), request.groupInstanceId(), generation, true));
         };

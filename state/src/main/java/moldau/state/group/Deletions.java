@@ -57,7 +57,8 @@ final class Deletions {
         return switch (group) {
             case ClassicGroup classic -> classic.isSubscribed(topic);
             case ConsumerGroup consumer -> consumer.subscribedTopics().contains(topic);
-            case ShareGroup _, OtherGroup _ -> false;
+            case StreamsGroup streams -> streams.reads(topic);
+            case ShareGroup _ -> false;
         };
     }
 
@@ -68,10 +69,8 @@ final class Deletions {
             case ClassicGroup classic -> classic.isEmpty() || classic.isConsumer()
                     ? Errors.NONE
                     : Errors.NON_EMPTY_GROUP;
-            case ConsumerGroup _ -> Errors.NONE;
+            case ConsumerGroup _, StreamsGroup _ -> Errors.NONE;
             case ShareGroup _ -> Errors.GROUP_ID_NOT_FOUND;
-            case OtherGroup other -> other.isEmpty() ? Errors.NONE
-                    : Errors.NON_EMPTY_GROUP;
         };
     }
 

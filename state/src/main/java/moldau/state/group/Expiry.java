@@ -10,8 +10,8 @@ import moldau.state.group.Offsets.Partition;
 /// - A group with members keeps the offsets of topics it reads, others for the retention after their
 ///   commit. If it cannot be known what it reads, it keeps all.
 /// - A group without members keeps its offsets for the retention after the last member left.
-/// - A consumer group (KIP-848) keeps the offsets of topics it reads, others for the retention after
-///   their commit.
+/// - A consumer group (KIP-848) or streams group keeps the offsets of topics it reads, others for the
+///   retention after their commit.
 /// - A simple group keeps each for the retention after its commit.
 /// - A time demanded by the committer (old clients) goes before the retention.
 /// - Open transactions keep what they committed for.
@@ -47,8 +47,8 @@ final class Expiry {
                 allExpired = false;
             }
         }
-        // Share groups stay until they are deleted; groups of other types end when their own coordinator says so.
-        if (allExpired && group.isEmpty() && !(group instanceof ShareGroup || group instanceof OtherGroup)) {
+        // Share groups stay until they are deleted.
+        if (allExpired && group.isEmpty() && !(group instanceof ShareGroup)) {
             records.addAll(groups.tombstones(group));
         }
     }
@@ -69,7 +69,10 @@ final class Expiry {
             case ConsumerGroup consumer -> {
                 if (consumer.subscribedTopics().contains(partition.topic())) return false;
             }
-            case ShareGroup _, OtherGroup _ -> {
+            case StreamsGroup streams -> {
+                if (streams.reads(partition.topic())) return false;
+            }
+            case ShareGroup _ -> {
                 if (!group.isEmpty()) return false;
             }
         }

@@ -76,12 +76,14 @@ final class Fetches {
         if (groups.get(id) instanceof ConsumerGroup group) {
             short error = check(group, asked);
             if (error != Errors.NONE) return answer.withErrorCode(error);
-        } else if (groups.get(id) instanceof OtherGroup other
-                && asked.memberEpoch() >= 0) {
-            // It claims a membership that this coordinator does not lead.
-            boolean known = asked.memberId() != null && other.hasMember(asked.memberId());
-            return answer.withErrorCode(
-                    known ? Errors.STALE_MEMBER_EPOCH : Errors.UNKNOWN_MEMBER_ID);
+        } else if (groups.get(id) instanceof StreamsGroup group
+                && (asked.memberId() != null || asked.memberEpoch() >= 0)) {
+            if (asked.memberId() == null || !group.members().containsKey(asked.memberId())) {
+                return answer.withErrorCode(Errors.UNKNOWN_MEMBER_ID);
+            }
+            if (asked.memberEpoch() != group.standing(asked.memberId()).epoch()) {
+                return answer.withErrorCode(Errors.STALE_MEMBER_EPOCH);
+            }
         }
         return answer.withTopics(asked.topics() == null
                 ? all(id, version, stable)

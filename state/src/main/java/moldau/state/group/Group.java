@@ -1,7 +1,7 @@
 package moldau.state.group;
 
 /// A group of any type, as far as all types are alike.
-sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup, OtherGroup {
+sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup, StreamsGroup {
     String id();
 
     GroupType type();

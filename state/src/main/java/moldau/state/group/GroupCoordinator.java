@@ -31,13 +31,16 @@ import moldau.wire.message.OffsetDeleteRequest;
 import moldau.wire.message.OffsetDeleteResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
+import moldau.wire.message.StreamsGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
 
 /// The coordinator of the groups whose ids fall on one partition of `__consumer_offsets`: classic
-/// groups, consumer groups (KIP-848) and share groups (KIP-932) with their members, and committed offsets.
+/// groups, consumer groups (KIP-848), share groups (KIP-932) and streams groups (KIP-1071) with their members,
+/// and committed offsets.
 ///
 /// One method for each api, each a decision. Who asks passes the request as it came (`ApiVersions`
 /// of `Caller`), checks authorization before, and runs the decision through `Runtime`:
@@ -70,6 +73,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     private final ShareMembers shareMembers;
     private final ShareOffsets shareOffsets;
+    private final StreamsMembers streamsMembers;
+    private final Topics topics;
     private boolean active;
     private long wallAheadMs;
     private long expiryDeadlineMs = NEVER;
@@ -77,7 +82,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     /// @param random member ids come from it, so it must not be guessable
     public GroupCoordinator(
             GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
-            Topics topics, Random random) {
+            StreamsLimits.OfGroup streamsLimits, Topics topics, Random random) {
+        this.topics = topics;
         this.limits = limits;
         this.consumerLimits = consumerLimits;
         rebalances = new Rebalances(limits);
@@ -97,6 +103,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         descriptions = new Descriptions(groups);
         shareMembers = new ShareMembers(shareLimits, groups, topics, alarms);
         shareOffsets = new ShareOffsets(shareLimits, groups, topics);
+        streamsMembers = new StreamsMembers(streamsLimits, groups, topics, alarms);
     }
 
     /// The calendar as seen from the clock of timers: needed before `activate`, and again when the
@@ -174,6 +181,17 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         return consumerDescriptions.describe(request);
     }
 
+    /// The one request of members of streams groups (KIP-1071).
+    public Decision<GroupRecord, StreamsAnswer> streamsGroupHeartbeat(
+            Caller caller, StreamsGroupHeartbeatRequest request) {
+        heard(caller);
+        return streamsMembers.heartbeat(caller, request);
+    }
+
+    public Decision<GroupRecord, StreamsGroupDescribeResponse.Group> describeStreamsGroup(String id) {
+        return Decision.answer(StreamsDescriptions.describe(id, groups.get(id), topics));
+    }
+
     /// The decisions on members of share groups.
     public ShareMembers shareMembers() {
         return shareMembers;
@@ -196,6 +214,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public void topicsChanged(Set<String> names, boolean newNames) {
         for (Group each : groups.all()) {
             if (each instanceof ShareGroup share) share.checked(false);
+            if (each instanceof StreamsGroup streams) streams.topicsChanged();
             if (!(each instanceof ConsumerGroup group)) continue;
             if (newNames) group.freshness().namesChanged();
             if (!Collections.disjoint(names, group.subscribedTopics())) {
@@ -226,7 +245,10 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 if (groups.get(consumer.group()) == null) existsByOffsets(consumer.group());
             }
             case GroupRecord.Share share -> groups.apply(share);
-            case GroupRecord.Other other -> groups.apply(other);
+            case GroupRecord.Streams streams -> {
+                groups.apply(streams);
+                if (groups.get(streams.group()) == null) existsByOffsets(streams.group());
+            }
             case GroupRecord.Offset committed -> {
                 offsets.apply(committed, offset);
                 existsByOffsets(committed.key().group());
@@ -266,8 +288,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 case ClassicGroup group -> group.members().forEach(member -> member.renew(nowMs));
                 case ConsumerGroup group -> group.activate(nowMs, consumerLimits.of(group.id()));
                 case ShareGroup group -> shareMembers.activate(group, nowMs);
-                case OtherGroup _ -> {
-                }
+                case StreamsGroup group -> streamsMembers.activate(group, nowMs);
             }
             alarms.watch(each);
         }
@@ -298,8 +319,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 if (fences.tick(group, turn)) downgraded.add(group.id());
             }
             case ShareGroup group -> shareMembers.tick(group, turn);
-            case OtherGroup _ -> {
-            }
+            case StreamsGroup group -> streamsMembers.tick(group, turn);
         }
     }
 
@@ -321,7 +341,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             switch (each) {
                 case ClassicGroup group -> group.checkInvariants();
                 case ConsumerGroup group -> group.checkInvariants();
-                case ShareGroup _, OtherGroup _ -> {
+                case StreamsGroup group -> group.checkInvariants();
+                case ShareGroup _ -> {
                 }
             }
             if (active && alarms.ofMs(each) > each.nextDeadlineMs()) {

@@ -21,6 +21,7 @@ import moldau.wire.message.OffsetCommitResponse;
 import moldau.wire.message.OffsetDeleteResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.message.SyncGroupResponse;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
@@ -70,6 +71,11 @@ public final class GroupErrors {
 
     public static ConsumerGroupHeartbeatResponse consumerGroupHeartbeat(short code) {
         return ConsumerGroupHeartbeatResponse.DEFAULT.withErrorCode(code);
+    }
+
+    /// @param why may be null
+    public static StreamsGroupHeartbeatResponse streamsGroupHeartbeat(short code, String why) {
+        return StreamsGroupHeartbeatResponse.DEFAULT.withErrorCode(code).withErrorMessage(why).withStatus(List.of());
     }
 
     public static LeaveGroupResponse leaveGroup(short code) {

@@ -114,21 +114,10 @@ public sealed interface GroupRecord {
         }
     }
 
-    /// A record of another group type, which we keep but do not read.
-    ///
-    /// @param keyType the record type, see `GroupRecords`
-    /// @param member the member it is about; empty if it is about the whole group
-    /// @param key all bytes of the key
-    record Other(short keyType, GroupType type, String group, String member, Bytes key, Bytes value)
-            implements GroupRecord {
-
-        /// The record whose presence makes a member.
-        boolean isMember() {
-            return GroupRecords.isMemberRecord(keyType);
-        }
-
-        Other tombstone() {
-            return new Other(keyType, type, group, member, key, null);
+    /// A record of a streams group (KIP-1071).
+    record Streams(GroupKey key, GroupValue value) implements GroupRecord {
+        String group() {
+            return StreamsGroupRecords.group(key);
         }
     }
 }

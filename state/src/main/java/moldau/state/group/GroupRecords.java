@@ -2,6 +2,7 @@ package moldau.state.group;
 
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.function.BiFunction;
 import moldau.base.Printable;
 import moldau.base.fault.Malformed;
 import moldau.wire.Message;
@@ -72,17 +73,16 @@ public final class GroupRecords {
             case CLASSIC -> new GroupRecord.Classic(GroupMetadataKey.read(in, 0), classic(value));
             case EPOCH, PARTITIONS, WISH, TARGET_EPOCH, TARGET, CURRENT, PATTERN ->
                     consumer(keyType, in, value);
-            case 10, 11, 12, 13, 14, 15 -> share(key, value);
-            default -> {
-                GroupType type = type(keyType);
-                yield type == null ? null : other(keyType, type, key, value);
-            }
+            case 10, 11, 12, 13, 14, 15 -> framed(key, value, GroupRecord.Share::new);
+            case 17, 19, 20, 21, 22, 23 -> framed(key, value, GroupRecord.Streams::new);
+            default -> null;
         };
     }
 
-    private static GroupRecord share(ByteBuffer key, ByteBuffer value) {
+    private static GroupRecord framed(
+            ByteBuffer key, ByteBuffer value, BiFunction<GroupKey, GroupValue, GroupRecord> record) {
         GroupKey typed = GroupKey.readFramed(new WireReader(key));
-        return new GroupRecord.Share(typed, value == null ? null : GroupValue.readFramed(typed, new WireReader(value)));
+        return record.apply(typed, value == null ? null : GroupValue.readFramed(typed, new WireReader(value)));
     }
 
     private static GroupRecord consumer(short keyType, WireReader in, ByteBuffer value) {
@@ -174,23 +174,6 @@ public final class GroupRecords {
         return version;
     }
 
-    /// All keys of other types begin with the group's id; a member's, if there is one, follows.
-    private static GroupRecord other(
-            short keyType, GroupType type, ByteBuffer key, ByteBuffer value) {
-        var in = new WireReader(key);
-        in.int16();
-        String group = in.string(false);
-        String member = isMemberRecord(keyType) ? in.string(false) : "";
-        return new GroupRecord.Other(
-                keyType, type, group, member, copy(key), value == null ? null : copy(value));
-    }
-
-    private static Bytes copy(ByteBuffer buffer) {
-        var bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        return new Bytes(bytes);
-    }
-
     /// Writes the key of a record.
     public static void writeKey(GroupRecord record, WireWriter out) {
         switch (record) {
@@ -207,7 +190,7 @@ public final class GroupRecords {
                 key(consumer).write(out, 0);
             }
             case GroupRecord.Share share -> share.key().writeFramed(out);
-            case GroupRecord.Other other -> out.raw(other.key().bytes());
+            case GroupRecord.Streams streams -> streams.key().writeFramed(out);
         }
     }
 
@@ -255,7 +238,7 @@ public final class GroupRecords {
             case GroupRecord.Classic(_, GroupMetadataValue value) -> value == null;
             case GroupRecord.Consumer consumer -> value(consumer) == null;
             case GroupRecord.Share share -> share.value() == null;
-            case GroupRecord.Other other -> other.value() == null;
+            case GroupRecord.Streams streams -> streams.value() == null;
         };
     }
 
@@ -277,20 +260,7 @@ public final class GroupRecords {
                 value(consumer).write(out, CONSUMER_VERSION);
             }
             case GroupRecord.Share share -> share.value().writeFramed(out, 0);
-            case GroupRecord.Other other -> out.raw(other.value().bytes());
+            case GroupRecord.Streams streams -> streams.value().writeFramed(out, 0);
         }
-    }
-
-    /// The group type a record type belongs to; null if there is none.
-    private static GroupType type(short keyType) {
-        return switch (keyType) {
-            case 17, 19, 20, 21, 22, 23 -> GroupType.STREAMS;
-            default -> null;
-        };
-    }
-
-    /// Records whose presence makes a member: of a streams group.
-    static boolean isMemberRecord(short keyType) {
-        return keyType == 19;
     }
 }

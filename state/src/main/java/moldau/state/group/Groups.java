@@ -84,15 +84,15 @@ final class Groups {
         }
     }
 
-    void apply(GroupRecord.Other record) {
-        if (byId.get(record.group()) instanceof OtherGroup group && group.type() == record.type()) {
+    void apply(GroupRecord.Streams record) {
+        if (byId.get(record.group()) instanceof StreamsGroup group) {
             group.apply(record);
-            if (group.isGone()) byId.remove(record.group());
+            if (group.isGone()) remove(group.id());
         } else if (record.value() != null) {
-            var group = new OtherGroup(record.group(), record.type());
+            var group = new StreamsGroup(record.group());
             group.apply(record);
-            remove(record.group());
-            byId.put(record.group(), group);
+            remove(group.id());
+            byId.put(group.id(), group);
         }
     }
 
@@ -115,9 +115,7 @@ final class Groups {
             case ClassicGroup classic -> tombstones.add(Records.classic(classic.id(), null));
             case ConsumerGroup consumer -> tombstones.addAll(consumer.tombstones());
             case ShareGroup share -> tombstones.addAll(share.tombstones());
-            case OtherGroup other -> {
-                for (GroupRecord.Other each : other.records()) tombstones.add(each.tombstone());
-            }
+            case StreamsGroup streams -> tombstones.addAll(streams.tombstones());
         }
         return tombstones;
     }

@@ -82,8 +82,8 @@ final class Joins {
                     classicMembers.join(group, caller, request);
             case ConsumerGroup _ -> create(join);
             case ShareGroup _ -> join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
-            case OtherGroup other when !other.isEmpty() -> join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
-            case OtherGroup _ -> create(join);
+            case StreamsGroup streams when !streams.isEmpty() -> join.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
+            case StreamsGroup _ -> create(join);
             case null -> create(join);
         };
     }

@@ -89,7 +89,8 @@ final class ConsumerModel {
     }
 
     void checkReplay() {
-        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT, stage, null);
+        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
+                _ -> StreamsLimits.DEFAULT, stage, null);
         for (int i = 0; i < stage.log.records.size(); i++) again.apply(stage.log.records.get(i), i);
         again.checkInvariants();
         assertEquals(describe(stage.coordinator).toString(), describe(again).toString());
@@ -102,7 +103,8 @@ final class ConsumerModel {
         for (int i = 0; i < records.size(); i++) last.put(key(records.get(i)), i);
         var kept = new ArrayList<>(last.values());
         kept.sort(null);
-        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT, stage, null);
+        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
+                _ -> StreamsLimits.DEFAULT, stage, null);
         for (int i : kept) again.apply(records.get(i), i);
         again.checkInvariants();
         assertEquals(describe(stage.coordinator).toString(), describe(again).toString());

@@ -67,7 +67,8 @@ public final class GroupFuzz {
     }
 
     private static void replay(byte[] bytes) {
-        var groups = new GroupCoordinator(GroupLimits.DEFAULT, _ -> ConsumerLimits.DEFAULT, _ -> ShareLimits.DEFAULT, new Stage(), null);
+        var groups = new GroupCoordinator(GroupLimits.DEFAULT, _ -> ConsumerLimits.DEFAULT, _ -> ShareLimits.DEFAULT,
+                _ -> StreamsLimits.DEFAULT, new Stage(), null);
         apply(groups, ByteBuffer.wrap(bytes));
         groups.checkInvariants();
         groups.activate(1_000);

@@ -89,7 +89,7 @@ final class GroupModel {
                     assertTrue(generationOf.get(value) >= generation,
                             "a commit of " + generationOf.get(value) + " in " + generation);
                 }
-                case GroupRecord.Consumer _, GroupRecord.Share _, GroupRecord.Other _ ->
+                case GroupRecord.Consumer _, GroupRecord.Share _, GroupRecord.Streams _ ->
                         throw new AssertionError("of another type");
             }
         }
@@ -105,7 +105,8 @@ final class GroupModel {
 
     /// I57: the state equals the replay of the log, but for a rebalance under way.
     void checkReplay() {
-        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT, stage,
+        var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
+                _ -> StreamsLimits.DEFAULT, stage,
                 null);
         for (int i = 0; i < stage.log.records.size(); i++) again.apply(stage.log.records.get(i), i);
         again.checkInvariants();

@@ -71,7 +71,8 @@ final class Stage implements Topics {
     /// A new coordinator replays the log, and leads.
     void restart() {
         if (runtime != null) runtime.fail(moldau.state.Refusal.NOT_LEADER);
-        coordinator = new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT, this, new moldau.base.Random() {
+        coordinator = new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT,
+                _ -> StreamsLimits.DEFAULT, this, new moldau.base.Random() {
             @Override
             public int below(int bound) {
                 return (int) Long.remainderUnsigned(bits(), bound);

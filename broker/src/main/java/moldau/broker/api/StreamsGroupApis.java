@@ -1,0 +1,117 @@
+package moldau.broker.api;
+
+import java.util.List;
+import moldau.base.Printable;
+import moldau.broker.connection.Request;
+import moldau.broker.connection.Responder;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.partition.Shards;
+import moldau.state.cluster.Features;
+import moldau.state.cluster.TopicNames;
+import moldau.state.group.GroupErrors;
+import moldau.state.group.StreamsAnswer;
+import moldau.state.streams.GroupStatus;
+import moldau.state.streams.GroupTopology;
+import moldau.wire.Errors;
+import moldau.wire.message.StreamsGroupDescribeRequest;
+import moldau.wire.message.StreamsGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
+import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
+
+/// Streams groups (KIP-1071): the heartbeat, which is all that members send, and descriptions. They are served where
+/// `streams.version` is 1 or more and `group.coordinator.rebalance.protocols` names them.
+final class StreamsGroupApis {
+    /// Of a topology's description for people (KIP-1331), which only a plug-in would keep.
+    private static final byte NOT_STORED = 1;
+
+    private final GroupRouting routing;
+    private final Shards shards;
+    private final boolean isNamed;
+    private final InternalTopicCreation[] creations;
+
+    /// @param isNamed whether the settings let this broker serve them
+    StreamsGroupApis(GroupRouting routing, Shards shards, int loops, ControllerChannel controller, boolean isNamed) {
+        this.routing = routing;
+        this.shards = shards;
+        this.isNamed = isNamed;
+        this.creations = new InternalTopicCreation[loops];
+        for (int i = 0; i < loops; i++) creations[i] = new InternalTopicCreation(controller);
+    }
+
+    private boolean areServed(Request request) {
+        return isNamed && shards.on(request.loop()).image().feature(Features.STREAMS) > 0;
+    }
+
+    void heartbeat(Request request, Responder responder) {
+        StreamsGroupHeartbeatRequest body = Bodies.read(request, StreamsGroupHeartbeatRequest::read);
+        if (!areServed(request)) {
+            responder.send(GroupErrors.streamsGroupHeartbeat(Errors.UNSUPPORTED_VERSION, null)::write);
+            return;
+        }
+        String complaint = body.topology() == null ? "" : complaint(GroupTopology.of(body.topology()));
+        if (!complaint.isEmpty()) {
+            responder.send(GroupErrors.streamsGroupHeartbeat(Errors.STREAMS_INVALID_TOPOLOGY, complaint)::write);
+            return;
+        }
+        routing.<StreamsAnswer>ask(request, body.groupId(),
+                (coordinator, caller, _) -> coordinator.streamsGroupHeartbeat(caller, body),
+                answer -> responder.send(withTopics(request, answer)::write),
+                why -> responder.send(GroupErrors.streamsGroupHeartbeat(GroupErrors.code(why), null)::write));
+    }
+
+    /// What is wrong with the names of its topics; empty if nothing is.
+    private static String complaint(GroupTopology topology) {
+        for (String each : topology.allTopics()) {
+            if (CoordinatorTopics.has(each)) return "Topic " + each + " is the cluster's own, and not for a topology.";
+            if (!TopicNames.isLegal(each)) return "No topic can have the name '" + Printable.escape(each) + "'.";
+        }
+        return "";
+    }
+
+    /// Has missing internal topics made, and tells the member what keeps them from that.
+    private StreamsGroupHeartbeatResponse withTopics(Request request, StreamsAnswer answer) {
+        if (answer.missing().isEmpty()) return answer.response();
+        String hindrance = creations[request.loop().index()].create(answer.missing(), request.creatable(),
+                shards.on(request.loop()));
+        return answer.response().withStatus(answer.response().status().stream()
+                .map(each -> GroupStatus.MISSING_INTERNAL_TOPICS.is(each)
+                        ? each.withStatusDetail(each.statusDetail() + hindrance) : each)
+                .toList());
+    }
+
+    void describe(Request request, Responder responder) {
+        StreamsGroupDescribeRequest body = Bodies.read(request, StreamsGroupDescribeRequest::read);
+        var gather = new Gather<StreamsGroupDescribeResponse.Group>(request.loop(),
+                groups -> responder.send(new StreamsGroupDescribeResponse(0, List.copyOf(groups))::write));
+        for (String id : body.groupIds()) {
+            var slot = gather.slot();
+            var nothing = StreamsGroupDescribeResponse.Group.DEFAULT.withGroupId(id);
+            if (!areServed(request)) {
+                slot.put(nothing.withErrorCode(Errors.UNSUPPORTED_VERSION));
+                continue;
+            }
+            routing.<StreamsGroupDescribeResponse.Group>ask(request, id,
+                    (coordinator, _, _) -> coordinator.describeStreamsGroup(id),
+                    group -> slot.put(completed(group, body)),
+                    why -> slot.put(nothing.withErrorCode(GroupErrors.code(why))));
+        }
+        gather.allAsked();
+    }
+
+    private static StreamsGroupDescribeResponse.Group completed(
+            StreamsGroupDescribeResponse.Group group, StreamsGroupDescribeRequest asked) {
+        if (group.errorCode() != Errors.NONE) return group;
+        var it = asked.includeTopologyDescription() ? group.withTopologyDescriptionStatus(NOT_STORED) : group;
+        return asked.includeAuthorizedOperations() ? it.withAuthorizedOperations(AuthorizedOperations.GROUP) : it;
+    }
+
+    /// Answered as by a Kafka without a plug-in for descriptions. No member is ever asked for one.
+    static void describeTopology(Request request, Responder responder) {
+        Bodies.read(request, StreamsGroupTopologyDescriptionUpdateRequest::read);
+        responder.send(StreamsGroupTopologyDescriptionUpdateResponse.DEFAULT.withErrorCode(Errors.UNSUPPORTED_VERSION)
+                .withErrorMessage("This broker keeps no descriptions of topologies.")::write);
+    }
+}

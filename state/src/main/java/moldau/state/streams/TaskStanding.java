@@ -1,0 +1,106 @@
+package moldau.state.streams;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// How far a member has come on its way to its target: first it gives up what it is not to have, in its old epoch;
+/// then it enters the target's epoch and gets each new task as soon as that is free.
+///
+/// @param assigned what it was told last
+/// @param revoking what it was told to give up, and may still have
+/// @param since for each of its active tasks, assigned or revoking, the epoch in which it got it
+public record TaskStanding(int epoch, int previousEpoch, Phase phase, TaskRoles assigned, TaskRoles revoking,
+        Map<GroupTask, Integer> since) {
+    /// The epochs by which a member joins, leaves, and leaves as a static one that will be back.
+    public static final int JOINS = 0;
+    public static final int LEAVES = -1;
+    public static final int IS_AWAY = -2;
+
+    public static final TaskStanding NEW =
+            new TaskStanding(JOINS, -1, Phase.STABLE, TaskRoles.NONE, TaskRoles.NONE, Map.of());
+
+    public enum Phase {
+        STABLE(1),
+        /// It has tasks to give up.
+        UNREVOKED(2),
+        /// It waits for tasks that others have to give up.
+        UNRELEASED(3),
+        /// Of a later version: the member has to start anew.
+        UNKNOWN(127);
+
+        /// In records.
+        public final byte code;
+
+        Phase(int code) {
+            this.code = (byte) code;
+        }
+
+        public static Phase of(byte code) {
+            for (Phase each : values()) {
+                if (each.code == code) return each;
+            }
+            return UNKNOWN;
+        }
+    }
+
+    /// What the other members have, revoking included.
+    ///
+    /// @param active the tasks that any of them runs
+    /// @param inProcess all tasks of those that share this member's process, and with it the state directory
+    public record Others(Set<GroupTask> active, Set<GroupTask> inProcess) {}
+
+    public boolean hasReached(int targetEpoch) {
+        return phase == Phase.STABLE && epoch == targetEpoch;
+    }
+
+    /// Of a static member that has closed its tasks and will be back for them.
+    public TaskStanding away() {
+        var longAgo = new HashMap<GroupTask, Integer>();
+        for (GroupTask each : assigned.active()) longAgo.put(each, JOINS);
+        return new TaskStanding(IS_AWAY, previousEpoch, Phase.STABLE, assigned, TaskRoles.NONE, longAgo);
+    }
+
+    /// Of whoever takes the place of a member that is away.
+    public TaskStanding inherited() {
+        return new TaskStanding(JOINS, JOINS, Phase.STABLE, assigned, TaskRoles.NONE, since);
+    }
+
+    /// The next step.
+    ///
+    /// A task that only changes its role stays with the member throughout, so that its stores stay open: a copy is
+    /// kept until the task is free to be run, and a task that is run no longer becomes a copy at once.
+    ///
+    /// @param owned what the member says it has; null if it does not say
+    public TaskStanding towards(TaskRoles target, int targetEpoch, TaskRoles owned, Others others) {
+        if (phase == Phase.UNREVOKED && (owned == null || owned.containsAny(revoking))) return this;
+        Set<GroupTask> held = assigned.all();
+        Predicate<GroupTask> mayCopy = task -> held.contains(task) || !others.inProcess().contains(task);
+        Predicate<GroupTask> mayRun = task -> assigned.active().contains(task)
+                || mayCopy.test(task) && !others.active().contains(task);
+        Set<GroupTask> wanted = target.all();
+        var going = new TaskRoles(only(assigned.active(), task -> !target.active().contains(task)),
+                only(assigned.standby(), task -> !wanted.contains(task)),
+                only(assigned.warmup(), task -> !wanted.contains(task)));
+        boolean revokes = !going.isEmpty() && (owned == null || owned.containsAny(going));
+
+        Set<GroupTask> active = only(target.active(), revokes ? assigned.active()::contains : mayRun);
+        var standby = new HashSet<>(only(target.standby(), revokes ? held::contains : mayCopy));
+        standby.addAll(only(target.active(), task -> held.contains(task) && !active.contains(task)));
+        var next = new TaskRoles(active, standby, only(target.warmup(), revokes ? held::contains : mayCopy));
+        // Who inherits has no epoch of its own yet, and 0 would mean that it joins again.
+        if (revokes) return new TaskStanding(Math.max(epoch, 1), previousEpoch, Phase.UNREVOKED, next, going, since);
+
+        var got = new HashMap<GroupTask, Integer>();
+        for (GroupTask each : active) got.put(each, assigned.active().contains(each) ? since.get(each) : targetEpoch);
+        return new TaskStanding(targetEpoch, epoch == targetEpoch ? previousEpoch : epoch,
+                next.equals(target) ? Phase.STABLE : Phase.UNRELEASED, next, TaskRoles.NONE, got);
+    }
+
+    private static Set<GroupTask> only(Set<GroupTask> tasks, Predicate<GroupTask> which) {
+        return tasks.stream().filter(which).collect(Collectors.toSet());
+    }
+}
