@@ -75,7 +75,7 @@ public final class Consumer implements AutoCloseable {
     private boolean closed;
 
     private Consumer(
-            Links links, Settings settings, Shape<?> shape, List<Assignor> assignors, ConsumerObserver observer) {
+            Links links, Settings settings, Shape<?> shape, GroupMember.Protocol protocol, ConsumerObserver observer) {
         this.links = links;
         this.settings = settings;
         this.observer = observer;
@@ -85,8 +85,7 @@ public final class Consumer implements AutoCloseable {
         this.groupId = context.groupId();
         this.fetching = new RecordFetcher(context, shape);
         this.handover = new PartitionHandover(context, fetching);
-        this.member = ConsumerSettingsCheck.isOfBroker(settings) ? new HeartbeatMember(context, coordinator, handover)
-                : new ClassicMember(context, coordinator, handover, assignors);
+        this.member = protocol.member(context, coordinator, handover);
         this.subscription = new TopicSubscription(context, member);
         this.commits = new OffsetCommitter(context, coordinator, member, fetching);
         this.committedOffsets = new CommittedOffsetLookup(context, coordinator, fetching);
@@ -292,10 +291,19 @@ public final class Consumer implements AutoCloseable {
     /// As above, with somebody who counts what the consumer does.
     public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
             ConsumerObserver observer) {
+        GroupMember.Protocol bySettings = (context, coordinator, held) ->
+                ConsumerSettingsCheck.isOfBroker(context.settings()) ? new HeartbeatMember(context, coordinator, held)
+                        : new ClassicMember(context, coordinator, held, assignors);
+        return openAs(lent, settings, shape, bySettings, observer);
+    }
+
+    /// As above, as a member by a protocol that the caller brings along; Streams does.
+    public static Consumer openAs(World lent, Map<String, String> settings, Shape<?> shape,
+            GroupMember.Protocol protocol, ConsumerObserver observer) {
         Settings checked = Settings.parse(ConsumerSettings.TABLE, settings).orThrow();
         ConsumerSettingsCheck.check(checked);
         Links links = Links.of(lent, checked, checked.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
-        return new Consumer(links, checked, shape, assignors, observer);
+        return new Consumer(links, checked, shape, protocol, observer);
     }
 
     /// Asks for what is not here, over the same connections; not to be closed.

@@ -9,8 +9,8 @@ import moldau.wire.message.DescribeGroupsResponse;
 
 /// A group as its coordinator describes it, whichever of the two protocols it keeps.
 ///
-/// @param protocolType of whom the group is: `consumer`, or what else classic members say; empty if
-///                     nobody ever joined
+/// @param protocolType of whom the group is: `consumer`, `streams`, or what else classic members say;
+///                     empty if nobody ever joined
 /// @param state as [ListGroups][moldau.wire.message.ListGroupsResponse.Group#groupState] has it
 /// @param assignor by which partitions are given out; empty for none
 /// @param epoch of what the members want; [#UNKNOWN] in a classic group
@@ -20,7 +20,8 @@ public record GroupDescription(String group, Type type, String protocolType, Str
     /// In place of an epoch.
     public static final int UNKNOWN = -1;
 
-    /// Which protocol a group keeps. A consumer group may have members that speak the classic one.
+    /// Which protocol a group keeps. A consumer group may have members that speak the classic one. A streams group
+    /// counts as one, too, for its broker assigns.
     public enum Type { CLASSIC, CONSUMER }
 
     /// Which protocol a member speaks; older brokers do not say it of the members of consumer groups.
@@ -57,6 +58,20 @@ public record GroupDescription(String group, Type type, String protocolType, Str
         }
         return new GroupDescription(group.groupId(), Type.CONSUMER, "consumer", group.groupState(),
                 group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), List.copyOf(members));
+    }
+
+    /// Its threads are consumers of what their active tasks read.
+    static GroupDescription of(StreamsGroups.Running running) {
+        var group = running.group();
+        var members = new ArrayList<Member>();
+        for (var each : group.members()) {
+            members.add(new Member(each.memberId(), orEmpty(each.instanceId()), orEmpty(each.rackId()),
+                    each.clientId(), each.clientHost(), Speaks.UNTOLD, each.memberEpoch(),
+                    running.partitions().keySet().stream().sorted().toList(), "",
+                    running.inputs(each.assignment()), running.inputs(each.targetAssignment())));
+        }
+        return new GroupDescription(group.groupId(), Type.CONSUMER, "streams", group.groupState(),
+                orEmpty(group.assignorName()), group.groupEpoch(), group.assignmentEpoch(), List.copyOf(members));
     }
 
     private static String orEmpty(String nullable) {

@@ -35,6 +35,8 @@ import moldau.wire.message.OffsetFetchResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.message.ShareGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
 
 /// Consumer groups as an administrator sees them. Every method blocks, as in [Admin].
 public final class Groups {
@@ -52,6 +54,11 @@ public final class Groups {
     /// What only share groups have.
     public ShareGroups shares() {
         return new ShareGroups(this);
+    }
+
+    /// What only streams groups have.
+    public StreamsGroups streams() {
+        return new StreamsGroups(this, links);
     }
 
     /// All groups of all brokers, by name.
@@ -132,15 +139,26 @@ public final class Groups {
         return links.coordinatorOf(group);
     }
 
-    /// State and members, of a group of either protocol: a consumer group is asked for first, as Apache
-    /// Kafka's clients do. A group nobody knows is refused with GROUP_ID_NOT_FOUND.
+    /// State and members, of a classic group, a consumer group or a streams group. A group nobody knows is refused
+    /// with GROUP_ID_NOT_FOUND.
     public GroupDescription describe(String group) {
-        return describe(group, false).group();
+        try {
+            return describe(group, false).group();
+        } catch (Refused refused) {
+            if (refused.code() != Errors.GROUP_ID_NOT_FOUND) throw refused;
+            try {
+                return GroupDescription.of(streams().describe(group));
+            } catch (Refused too) {
+                throw too.code() == Errors.GROUP_ID_NOT_FOUND || too.code() == Errors.UNSUPPORTED_VERSION
+                        ? refused : too;
+            }
+        }
     }
 
     /// @param operations what the caller may do with the group, a bit for each; the least `int` if nobody asked
     public record Described(GroupDescription group, int operations) {}
 
+    /// Of a group of consumers only: a consumer group is asked for first, as Apache Kafka's clients do.
     public Described describe(String group, boolean withOperations) {
         try {
             return describeConsumer(group, withOperations);
@@ -301,14 +319,20 @@ public final class Groups {
         return done;
     }
 
-    /// Takes members out of a classic group that will not come back, so that nobody waits for them. Those
-    /// that it does not know are passed over.
+    /// Takes members out of a classic group or a streams group that will not come back, so that nobody waits for
+    /// them. Those that it does not know are passed over.
     public void remove(String group, Collection<String> memberIds) {
         var rows = new ArrayList<LeaveGroupRequest.Member>();
         for (String each : memberIds) {
             rows.add(new LeaveGroupRequest.Member(each, null, "its process has ended"));
         }
-        leave(group, rows);
+        // To LeaveGroup the members of a streams group are all unknown.
+        if (leave(group, rows).stream().anyMatch(each -> each.errorCode() != Errors.UNKNOWN_MEMBER_ID)) return;
+        try {
+            for (String each : memberIds) streams().remove(group, each);
+        } catch (Refused refused) {
+            if (refused.code() != Errors.UNSUPPORTED_VERSION) throw refused;
+        }
     }
 
     /// Takes members out by their ids or, if they are static, their instances.
@@ -357,6 +381,8 @@ public final class Groups {
                     first(it.groups(), DescribeShareGroupOffsetsResponse.Group::errorCode);
             case AlterShareGroupOffsetsResponse it -> it.errorCode();
             case DeleteShareGroupOffsetsResponse it -> it.errorCode();
+            case StreamsGroupDescribeResponse it -> first(it.groups(), StreamsGroupDescribeResponse.Group::errorCode);
+            case StreamsGroupHeartbeatResponse it -> it.errorCode();
             case OffsetDeleteResponse it -> it.errorCode();
             case LeaveGroupResponse it -> it.errorCode();
             case OffsetCommitResponse it -> first(it.topics(), topic ->

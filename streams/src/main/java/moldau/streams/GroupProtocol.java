@@ -2,7 +2,7 @@ package moldau.streams;
 
 import java.util.Locale;
 
-/// The values of `group.protocol`. Instances assign their tasks by the classic protocol with either.
+/// The values of `group.protocol`. Tasks are assigned by one of the instances, or by the broker (KIP-1071).
 public enum GroupProtocol {
     CLASSIC,
     STREAMS;

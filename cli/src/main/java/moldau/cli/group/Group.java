@@ -55,7 +55,9 @@ public final class Group {
             for (GroupRow each : rows) lag += Math.max(0, each.lag());
             terminal.out().println(name + ": " + group.state() + ", members " + group.members().size()
                     + ", lag " + lag + (group.type() == GroupDescription.Type.CONSUMER
-                            ? ", consumer group at epoch " + group.epoch() + ", " + group.assignor() : ""));
+                            ? ", " + group.protocolType() + " group at epoch " + group.epoch()
+                                    + (group.assignor().isEmpty() ? "" : ", " + group.assignor())
+                            : ""));
             if (rows.isEmpty()) return Exit.OK;
             terminal.out().println();
             var table = new Table("TOPIC", "PARTITION", "CURRENT", "END", "LAG", "MEMBER", "HOST");

@@ -30,13 +30,18 @@ final class GroupMembers {
             var table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "SPEAKS", "EPOCH", "HAS", "TARGET");
             for (var each : group.members()) {
                 table.row(each.id(), each.instance().isEmpty() ? "-" : each.instance(), each.clientId(), each.host(),
-                        GroupList.word(each.speaks()), each.epoch() < 0 ? "-" : each.epoch(),
+                        speaks(group, each), each.epoch() < 0 ? "-" : each.epoch(),
                         partitions(each.assigned()), partitions(each.target()));
             }
             if (!group.members().isEmpty()) table.print(terminal.out());
             else if (terminal.outIsPerson()) terminal.out().println("no members");
             return Exit.OK;
         });
+    }
+
+    private static String speaks(GroupDescription group, GroupDescription.Member member) {
+        boolean isThread = group.type() == GroupDescription.Type.CONSUMER && group.protocolType().equals("streams");
+        return isThread ? group.protocolType() : GroupList.word(member.speaks());
     }
 
     static String partitions(List<TopicPartition> all) {
@@ -47,7 +52,7 @@ final class GroupMembers {
         Json json = new Json().begin().put("group", group.group()).put("member", member.id())
                 .put("instance", orNull(member.instance())).put("rack", orNull(member.rack()))
                 .put("client", member.clientId()).put("host", member.host())
-                .put("speaks", GroupList.word(member.speaks())).put("epoch", member.epoch());
+                .put("speaks", speaks(group, member)).put("epoch", member.epoch());
         json.beginList("topics");
         for (String each : member.topics()) json.add(each);
         json.endList().put("regex", orNull(member.regex()));

@@ -28,7 +28,7 @@ final class GroupTables {
     }
 
     void describe(String name) {
-        GroupDescription group = cluster.admin().groups().describe(name);
+        GroupDescription group = cluster.admin().groups().describe(name, false).group();
         switch (group.state()) {
             case "Empty" -> terminal.err().println("\nConsumer group '" + name + "' has no active members.");
             case "PreparingRebalance", "CompletingRebalance" ->

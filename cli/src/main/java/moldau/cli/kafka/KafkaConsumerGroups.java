@@ -67,16 +67,7 @@ final class KafkaConsumerGroups {
 
     /// Which options go together.
     static void checkActions(Terminal terminal, Arguments given) {
-        if (given.has("--describe")) {
-            needsGroup(given, "--describe");
-            if (List.of("--members", "--offsets", "--state").stream().filter(given::has).count() > 1) {
-                throw given.grammar().misused(
-                        "Option [describe] takes at most one of these options: [members], [offsets], [state]");
-            }
-            if (!given.get("--state", "").isEmpty()) {
-                throw given.grammar().misused("Option [describe] does not take a value for [state]");
-            }
-        }
+        if (given.has("--describe")) checkDescribe(given);
         if (given.has("--delete")) {
             needsGroup(given, "--delete");
             if (given.has("--topic")) {
@@ -87,9 +78,20 @@ final class KafkaConsumerGroups {
         if (given.has("--delete-offsets") && !(given.has("--group") && given.has("--topic"))) {
             throw given.grammar().misused("Option [delete-offsets] takes the following options: [group], [topic]");
         }
-        if (given.has("--reset-offsets")) OffsetReset.check(terminal, given);
+        if (given.has("--reset-offsets")) OffsetReset.check(terminal, given, OffsetReset.Kind.CONSUMER);
         Tool.conflicts(given, "--group", "--all-groups", "--list");
         Tool.conflicts(given, "--topic", "--list", "--describe");
+    }
+
+    static void checkDescribe(Arguments given) {
+        needsGroup(given, "--describe");
+        if (List.of("--members", "--offsets", "--state").stream().filter(given::has).count() > 1) {
+            throw given.grammar().misused(
+                    "Option [describe] takes at most one of these options: [members], [offsets], [state]");
+        }
+        if (!given.get("--state", "").isEmpty()) {
+            throw given.grammar().misused("Option [describe] does not take a value for [state]");
+        }
     }
 
     static void needsGroup(Arguments given, String action) {
@@ -120,9 +122,11 @@ final class KafkaConsumerGroups {
         } else if (given.has("--delete")) {
             delete(terminal.out(), "consumer", List.copyOf(names), groups::delete);
         } else if (given.has("--reset-offsets")) {
-            new OffsetReset(given, cluster.admin(), false).run(terminal, List.copyOf(names));
+            new OffsetReset(given, cluster.admin(), OffsetReset.Kind.CONSUMER).run(terminal, List.copyOf(names));
         } else {
-            deleteOffsets(terminal.out(), given, cluster, given.get("--group", ""));
+            var missing = new ArrayList<String>();
+            List<TopicPartition> partitions = Topics.named(given, cluster.admin(), missing);
+            deleteOffsets(terminal.out(), groups, given.get("--group", ""), partitions, missing);
         }
     }
 
@@ -194,13 +198,14 @@ final class KafkaConsumerGroups {
         if (!done.isEmpty()) out.println("\nThese " + kind + " groups were deleted successfully: " + quoted);
     }
 
-    private static void deleteOffsets(PrintStream out, Arguments given, ClusterClients cluster, String name) {
-        var missing = new ArrayList<String>();
-        List<TopicPartition> partitions = Topics.named(given, cluster.admin(), missing);
+    /// @param missing topics that were named and do not exist
+    /// @return whether all was done
+    static boolean deleteOffsets(
+            PrintStream out, Groups groups, String name, List<TopicPartition> partitions, List<String> missing) {
         SortedMap<TopicPartition, Short> codes = new TreeMap<>();
         Refused why = null;
         try {
-            if (!partitions.isEmpty()) codes = cluster.admin().groups().deleteOffsets(name, partitions);
+            if (!partitions.isEmpty()) codes = groups.deleteOffsets(name, partitions);
         } catch (Refused refused) {
             why = refused;
             for (TopicPartition each : partitions) codes.put(each, refused.code());
@@ -217,5 +222,6 @@ final class KafkaConsumerGroups {
         for (String each : missing) {
             out.printf(format, each, "-", "Error: " + Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
+        return isAll && missing.isEmpty();
     }
 }

@@ -81,9 +81,8 @@ final class KafkaShareGroups {
         if (given.has("--list")) list();
         else if (given.has("--describe")) names.forEach(this::describe);
         else if (given.has("--delete")) KafkaConsumerGroups.delete(out, "share", List.copyOf(names), this::delete);
-        else if (given.has("--reset-offsets")) new OffsetReset(given, cluster.admin(), true).run(terminal,
-                List.copyOf(names));
-        else deleteOffsets(given.get("--group", ""));
+        else if (given.has("--delete-offsets")) deleteOffsets(given.get("--group", ""));
+        else new OffsetReset(given, cluster.admin(), OffsetReset.Kind.SHARE).run(terminal, List.copyOf(names));
     }
 
     private List<ListGroupsResponse.Group> all() {
@@ -182,7 +181,7 @@ final class KafkaShareGroups {
     }
 
     /// The format of a column that holds all of these.
-    private static String column(Stream<String> cells) {
+    static String column(Stream<String> cells) {
         return "%-" + Math.max(15, cells.mapToInt(String::length).max().orElse(0)) + "s";
     }
 }

@@ -11,6 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.settings.SavedText;
@@ -23,7 +24,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 
-/// `--reset-offsets` of `kafka-consumer-groups.sh` and `kafka-share-groups.sh`:
+/// `--reset-offsets` of `kafka-consumer-groups.sh`, `kafka-share-groups.sh` and `kafka-streams-groups.sh`:
 /// what offsets groups are to have, and giving them those.
 final class OffsetReset {
     /// As Kafka's tool counts them up.
@@ -33,11 +34,25 @@ final class OffsetReset {
     private final Arguments given;
     private final Admin admin;
     private final Groups groups;
-    private final boolean isOfShares;
+    private final Kind kind;
 
-    /// @param isOfShares whether they are share groups
-    OffsetReset(Arguments given, Admin admin, boolean isOfShares) {
-        this.isOfShares = isOfShares;
+    /// Of groups, with the options by which their tool names some topics, and all.
+    enum Kind {
+        CONSUMER("--topic", "--all-topics"),
+        SHARE("--topic", "--all-topics"),
+        STREAMS("--input-topic", "--all-input-topics");
+
+        private final String some;
+        private final String all;
+
+        Kind(String some, String all) {
+            this.some = some;
+            this.all = all;
+        }
+    }
+
+    OffsetReset(Arguments given, Admin admin, Kind kind) {
+        this.kind = kind;
         this.given = given;
         this.admin = admin;
         this.groups = admin.groups();
@@ -56,7 +71,7 @@ final class OffsetReset {
     }
 
     /// Which options go together.
-    static void check(Terminal terminal, Arguments given) {
+    static void check(Terminal terminal, Arguments given, Kind kind) {
         if (given.has("--dry-run") && given.has("--execute")) {
             throw given.grammar().misused("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
         }
@@ -68,8 +83,9 @@ final class OffsetReset {
             throw given.grammar().misused("Option '[reset-offsets]' requires one of the following scenarios: "
                     + SCENARIOS.stream().map(Tool::label).toList());
         }
-        if (!given.has("--from-file") && !given.has("--topic") && !given.has("--all-topics")) {
-            throw given.grammar().misused("One of the reset scopes should be defined: --all-topics, --topic.");
+        if (!given.has("--from-file") && !given.has(kind.some) && !given.has(kind.all)) {
+            throw given.grammar().misused("One of the reset scopes should be defined: " + kind.all + ", "
+                    + kind.some + ".");
         }
         if (!given.has("--dry-run") && !given.has("--execute")) {
             terminal.err().println("WARN: nothing is changed without --execute; say --dry-run to mean that");
@@ -77,27 +93,30 @@ final class OffsetReset {
     }
 
     /// Shows, and with `--execute` sets.
-    void run(Terminal terminal, List<String> names) {
+    ///
+    /// @return the groups that have no members
+    Set<String> run(Terminal terminal, List<String> names) {
         Map<String, SortedMap<TopicPartition, Long>> then = new TreeMap<>();
         for (String name : names) {
             if (!isInactive(terminal, name)) continue;
             SortedMap<TopicPartition, Long> offsets = given.has("--from-file")
-                    ? fromFile(name, names.size() > 1) : target(terminal, name);
+                    ? fromFile(name, names.size() > 1) : target(terminal, name, partitions(name));
             if (given.has("--execute") && !offsets.isEmpty()) set(name, offsets);
             then.put(name, offsets);
         }
         if (given.has("--export")) export(terminal, then);
         else table(terminal, then);
+        return then.keySet();
     }
 
     private void set(String name, SortedMap<TopicPartition, Long> offsets) {
-        if (!isOfShares) groups.commit(name, offsets);
+        if (kind != Kind.SHARE) groups.commit(name, offsets);
         else for (Refused each : groups.shares().alterOffsets(name, offsets).values()) throw each;
     }
 
     private SortedMap<TopicPartition, Long> current(String name) {
         var now = new TreeMap<TopicPartition, Long>();
-        if (isOfShares) groups.shares().offsets(name, null).forEach((each, at) -> now.put(each, at.start()));
+        if (kind == Kind.SHARE) groups.shares().offsets(name, null).forEach((each, at) -> now.put(each, at.start()));
         else groups.committed(name).forEach((each, at) -> now.put(each, at.offset()));
         return now;
     }
@@ -109,14 +128,15 @@ final class OffsetReset {
         terminal.out().println();
     }
 
-    private static void table(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
+    private void table(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
         int group = 15;
         int topic = 15;
         for (var each : then.entrySet()) {
             if (!each.getValue().isEmpty()) group = Math.max(group, each.getKey().length());
             for (TopicPartition one : each.getValue().keySet()) topic = Math.max(topic, one.topic().length());
         }
-        String format = "%-" + group + "s %-" + topic + "s %-10s %s%n";
+        String format = kind == Kind.STREAMS ? "%-30s %-30s %-10s %-15s%n"
+                : "%-" + group + "s %-" + topic + "s %-10s %s%n";
         terminal.out().println();
         terminal.out().printf(format, "GROUP", "TOPIC", "PARTITION", "NEW-OFFSET");
         then.forEach((name, offsets) -> offsets.forEach((each, offset) ->
@@ -127,7 +147,11 @@ final class OffsetReset {
     private boolean isInactive(Terminal terminal, String name) {
         String state;
         try {
-            state = isOfShares ? groups.shares().describe(name, false).groupState() : groups.describe(name).state();
+            state = switch (kind) {
+                case CONSUMER -> groups.describe(name, false).group().state();
+                case SHARE -> groups.shares().describe(name, false).groupState();
+                case STREAMS -> groups.streams().describe(name).group().groupState();
+            };
         } catch (Refused refused) {
             if (refused.code() == Errors.GROUP_ID_NOT_FOUND) return true;
             throw refused;
@@ -139,7 +163,7 @@ final class OffsetReset {
     }
 
     /// `topic,partition,offset` lines, for one group, or `group,topic,partition,offset`.
-    private SortedMap<TopicPartition, Long> fromFile(String name, boolean isOfMany) {
+    SortedMap<TopicPartition, Long> fromFile(String name, boolean isOfMany) {
         String file = given.get("--from-file", "");
         var wanted = new TreeMap<TopicPartition, Long>();
         int number = 0;
@@ -166,9 +190,9 @@ final class OffsetReset {
         return wanted;
     }
 
-    private SortedMap<TopicPartition, Long> target(Terminal terminal, String name) {
+    /// Where the options want these partitions to be read on.
+    SortedMap<TopicPartition, Long> target(Terminal terminal, String name, List<TopicPartition> partitions) {
         SortedMap<TopicPartition, Long> now = current(name);
-        List<TopicPartition> partitions = partitions(now);
         now.values().removeIf(offset -> offset < 0);
         SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
         SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
@@ -199,10 +223,13 @@ final class OffsetReset {
         return then;
     }
 
-    private List<TopicPartition> partitions(Map<TopicPartition, Long> now) {
-        if (given.has("--all-topics")) return List.copyOf(now.keySet());
+    private List<TopicPartition> partitions(String name) {
+        if (given.has(kind.all)) {
+            return kind == Kind.STREAMS ? KafkaStreamsGroups.committedInputs(groups, name)
+                    : List.copyOf(current(name).keySet());
+        }
         var missing = new ArrayList<String>();
-        List<TopicPartition> named = Topics.named(given, admin, missing);
+        List<TopicPartition> named = Topics.named(given, given.all(kind.some), admin, missing);
         if (!missing.isEmpty()) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "", null);
         var unknown = new ArrayList<String>();
         for (TopicPartition each : named) {

@@ -52,6 +52,8 @@ public final class Scripts {
             case "kafka-consumer-perf-test" -> KafkaConsumerPerf.run(terminal, words);
             case "kafka-consumer-groups" -> KafkaConsumerGroups.run(terminal, words);
             case "kafka-share-groups" -> KafkaShareGroups.run(terminal, words);
+            case "kafka-streams-groups" -> KafkaStreamsGroups.run(terminal, words);
+            case "kafka-streams-application-reset" -> KafkaStreamsReset.run(terminal, words);
             case "kafka-console-share-consumer" -> KafkaConsoleShareConsumer.run(terminal, words);
             case "kafka-groups" -> KafkaGroups.run(terminal, words);
             case "kafka-configs" -> KafkaConfigs.run(terminal, words);

@@ -121,7 +121,7 @@ final class Tool {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     }
 
-    private static Map<String, String> settings(Arguments given, String file) {
+    static Map<String, String> settings(Arguments given, String file) {
         return given.has(file) ? SettingsFile.read(given.get(file, "")) : Map.of();
     }
 

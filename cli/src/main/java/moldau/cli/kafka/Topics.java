@@ -16,8 +16,13 @@ final class Topics {
     ///
     /// @param missing gets the topics that do not exist
     static List<TopicPartition> named(Arguments given, Admin admin, List<String> missing) {
+        return named(given, given.all("--topic"), admin, missing);
+    }
+
+    /// As above, of the values of some other option.
+    static List<TopicPartition> named(Arguments given, List<String> texts, Admin admin, List<String> missing) {
         var partitions = new ArrayList<TopicPartition>();
-        for (String each : given.all("--topic")) {
+        for (String each : texts) {
             int colon = each.indexOf(':');
             if (colon >= 0) {
                 numbers(given, each, colon, partitions);

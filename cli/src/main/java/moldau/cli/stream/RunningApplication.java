@@ -11,6 +11,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Groups;
+import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.group.Census;
 import moldau.wire.message.ListGroupsResponse;
@@ -19,21 +20,17 @@ import moldau.wire.message.MetadataResponse;
 /// What a cluster knows of an application: its group, and the topics it has for itself.
 ///
 /// @param state of the group, such as `Stable`
-/// @param census of its instances; without any while the group is not stable
+/// @param census of its instances; without any while a classic group is not stable
 /// @param topics for itself, by their names in the cluster
 record RunningApplication(String id, String state, Census census, SortedSet<String> topics) {
-    private static final String CHANGELOG = "-changelog";
-    private static final String REPARTITION = "-repartition";
-    /// Between the two sides of a join by foreign key; a name of the program's may stand in the middle.
-    private static final List<String> FOREIGN_KEYS =
-            List.of("-subscription-registration-topic", "-subscription-response-topic");
+    private static final String STREAMS = "streams";
 
     /// Applications that run or have left topics of their own, by their ids.
     static List<RunningApplication> all(ClusterClients cluster) {
-        List<String> groups = groups(cluster);
+        Map<String, String> groups = groups(cluster);
         List<String> topics = topics(cluster);
         List<RunningApplication> found = new ArrayList<>();
-        for (String each : groups) {
+        for (String each : groups.keySet()) {
             RunningApplication one = of(cluster.admin().groups(), each, groups, topics);
             if (one != null) found.add(one);
         }
@@ -42,20 +39,25 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
 
     /// @throws Failure if there is no such application
     static RunningApplication named(ClusterClients cluster, String id) {
-        List<String> groups = groups(cluster);
-        RunningApplication found = groups.contains(id)
+        Map<String, String> groups = groups(cluster);
+        RunningApplication found = groups.containsKey(id)
                 ? of(cluster.admin().groups(), id, groups, topics(cluster)) : null;
         if (found != null) return found;
-        String what = groups.contains(id) ? "group '" + id + "' is no Streams application"
+        String what = groups.containsKey(id) ? "group '" + id + "' is no Streams application"
                 : "no application '" + id + "' at " + cluster.address();
         throw Failure.of(Exit.NOT_FOUND, "M-1069 GROUP_ID_NOT_FOUND", what)
                 .hint("all applications", "moldau stream ls");
     }
 
-    private static List<String> groups(ClusterClients cluster) {
-        return cluster.admin().groups().list(List.of(), List.of()).stream()
-                .filter(each -> each.protocolType().isEmpty() || each.protocolType().equals("consumer"))
-                .map(ListGroupsResponse.Group::groupId).toList();
+    /// The protocol type of each group that may be an application's.
+    private static Map<String, String> groups(ClusterClients cluster) {
+        Map<String, String> groups = new TreeMap<>();
+        for (ListGroupsResponse.Group each : cluster.admin().groups().list(List.of(), List.of())) {
+            if (List.of("", "consumer", STREAMS).contains(each.protocolType())) {
+                groups.put(each.groupId(), each.protocolType());
+            }
+        }
+        return groups;
     }
 
     private static List<String> topics(ClusterClients cluster) {
@@ -64,12 +66,16 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
 
     /// @return null if the group is of other consumers
     private static RunningApplication of(
-            Groups admin, String id, List<String> groups, List<String> topics) {
-        SortedSet<String> own = own(id, groups, topics);
-        Groups.Participants group = admin.participants(id);
-        boolean isStreams = group.assignor().equals(Census.ASSIGNOR);
-        if (!isStreams && (own.isEmpty() || !group.assignor().isEmpty())) return null;
+            Groups admin, String id, Map<String, String> groups, List<String> topics) {
+        SortedSet<String> own = InternalTopics.of(id, groups.keySet(), topics);
         try {
+            if (groups.get(id).equals(STREAMS)) {
+                StreamsGroups.Running group = admin.streams().describe(id);
+                return new RunningApplication(id, group.group().groupState(), Census.of(group), own);
+            }
+            Groups.Participants group = admin.participants(id);
+            boolean isStreams = group.assignor().equals(Census.ASSIGNOR);
+            if (!isStreams && (own.isEmpty() || !group.assignor().isEmpty())) return null;
             return new RunningApplication(id, group.state(),
                     Census.of(isStreams ? group.all() : List.of()), own);
         } catch (Malformed strange) {
@@ -78,32 +84,11 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
         }
     }
 
-    /// An application `a` does not have the topics of `a-b`.
-    private static SortedSet<String> own(String id, List<String> groups, List<String> topics) {
-        SortedSet<String> own = new TreeSet<>();
-        for (String topic : topics) {
-            if (!topic.startsWith(id + "-") || !isInternal(topic)) continue;
-            boolean isAnothers = groups.stream().anyMatch(
-                    other -> other.startsWith(id + "-") && topic.startsWith(other + "-"));
-            if (!isAnothers) own.add(topic);
-        }
-        return own;
-    }
-
-    static boolean isInternal(String topic) {
-        return topic.endsWith(CHANGELOG) || topic.endsWith(REPARTITION) || isOfForeignKeys(topic);
-    }
-
-    private static boolean isOfForeignKeys(String topic) {
-        return topic.endsWith("-topic") && topic.contains("KTABLE-FK-JOIN-SUBSCRIPTION-")
-                || FOREIGN_KEYS.stream().anyMatch(topic::endsWith);
-    }
-
     /// Stores that have a changelog.
     SortedSet<String> stores() {
         SortedSet<String> stores = new TreeSet<>();
         for (String each : topics) {
-            if (each.endsWith(CHANGELOG)) stores.add(withoutId(each, CHANGELOG));
+            if (each.endsWith(InternalTopics.CHANGELOG)) stores.add(withoutId(each, InternalTopics.CHANGELOG));
         }
         return stores;
     }
@@ -111,7 +96,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
     /// Topics between its sub-topologies, as its program names them.
     SortedSet<String> between() {
         SortedSet<String> between = new TreeSet<>();
-        for (String each : topics) if (!each.endsWith(CHANGELOG)) between.add(withoutId(each, ""));
+        for (String each : topics) if (!each.endsWith(InternalTopics.CHANGELOG)) between.add(withoutId(each, ""));
         return between;
     }
 

@@ -96,7 +96,7 @@ record TopologyText(List<Part> parts) {
         for (Part each : parts) {
             for (Node node : each.nodes().values()) {
                 if (node.kind() != Kind.SINK) continue;
-                for (String topic : node.names()) if (RunningApplication.isInternal(topic)) between.add(topic);
+                for (String topic : node.names()) if (InternalTopics.isInternal(topic)) between.add(topic);
             }
         }
         return between;

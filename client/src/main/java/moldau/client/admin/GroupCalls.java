@@ -108,7 +108,8 @@ final class GroupCalls {
                 : given.substring(0, Math.min(given.length(), REASON_MAX));
         if (options.removeAll()) {
             return new RemoveMembersFromConsumerGroupResult(questions.done(options, () -> remove(groupId,
-                    engine.groups().describe(groupId).members().stream().map(each -> each.instance().isEmpty()
+                    engine.groups().describe(groupId,
+                            false).group().members().stream().map(each -> each.instance().isEmpty()
                             ? new LeaveGroupRequest.Member(each.id(), null, reason)
                             : new LeaveGroupRequest.Member("", each.instance(), reason)).toList())), Map.of());
         }

@@ -133,10 +133,13 @@ final class StreamsAssignments {
             answer = answer.withTaskOffsetIntervalMs(beat.limits().taskOffsetIntervalMs())
                     .withAcceptableRecoveryLag(beat.limits().acceptableLag());
         }
-        // Who is in an earlier epoch, or claims other tasks than it was told, may have missed an answer.
+        // Who is in an earlier epoch, or has never claimed the tasks that it was told, may have missed an answer.
         TaskRoles owned = beat.owned();
+        StreamsGroup.Presence presence = group.presence(beat.member());
+        if (before.assigned().equals(owned)) presence.hasHeard = true;
         if (beat.joins() || !now.assigned().equals(before.assigned()) || beat.request().memberEpoch() != before.epoch()
-                || owned != null && !owned.equals(now.assigned())) {
+                || owned != null && !presence.hasHeard) {
+            presence.hasHeard = false;
             answer = answer.withActiveTasks(rows(now.assigned().active()))
                     .withStandbyTasks(rows(now.assigned().standby())).withWarmupTasks(rows(now.assigned().warmup()));
         }

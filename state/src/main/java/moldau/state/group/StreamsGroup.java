@@ -62,6 +62,8 @@ final class StreamsGroup implements Group {
         long sessionEndMs = Machine.NEVER;
         /// When it has to have given up the tasks that it is to give up.
         long revokeEndMs = Machine.NEVER;
+        /// Whether it has claimed the very tasks that it was told last.
+        boolean hasHeard;
         List<TaskOffset> offsets = List.of();
         List<TaskOffset> endOffsets = List.of();
 

@@ -55,7 +55,7 @@ public record TopologyLayout(
             int tasks = largest(each, counts);
             for (TopicInfo changelog : each.stateChangelogTopics()) {
                 // A table's source may be its changelog, and is then not the group's to make.
-                if (each.sourceTopics().contains(changelog.name())) continue;
+                if (GroupTopology.inputs(each).contains(changelog.name())) continue;
                 internal.put(changelog.name(), changelog);
                 counts.merge(changelog.name(), tasks, Math::max);
             }

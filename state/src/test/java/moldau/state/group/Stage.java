@@ -44,6 +44,7 @@ final class Stage implements Topics {
     final FakeLog<GroupRecord> log = new FakeLog<>();
     GroupLimits limits = GroupLimits.DEFAULT;
     ConsumerLimits consumerLimits = ConsumerLimits.DEFAULT;
+    StreamsLimits streamsLimits = StreamsLimits.DEFAULT;
     GroupCoordinator coordinator;
     Runtime<GroupRecord> runtime;
     boolean commitsByItself = true;
@@ -72,7 +73,7 @@ final class Stage implements Topics {
     void restart() {
         if (runtime != null) runtime.fail(moldau.state.Refusal.NOT_LEADER);
         coordinator = new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT,
-                _ -> StreamsLimits.DEFAULT, this, new moldau.base.Random() {
+                _ -> streamsLimits, this, new moldau.base.Random() {
             @Override
             public int below(int bound) {
                 return (int) Long.remainderUnsigned(bits(), bound);

@@ -61,14 +61,24 @@ final class Lab implements AutoCloseable {
         return new Lab(home, () -> { }, "127.0.0.1:" + node.port());
     }
 
+    /// On a node of either make, which the test starts and ends.
+    static Lab on(Member node, Path home) {
+        return new Lab(home, () -> { }, node.bootstrap());
+    }
+
     /// On a node of Apache Kafka.
     static Lab apaches(Path home) {
+        Member node = lone(Member.Make.APACHE, home);
+        return new Lab(home, node.start(), node.bootstrap());
+    }
+
+    /// A node that is a whole cluster, and has not been started.
+    static Member lone(Member.Make make, Path home) {
         int[] ports = {FreePort.next(), FreePort.next()};
-        Member node = Member.both(Member.Make.APACHE, 1, ports, home, Format.Quorum.None.FIXED, Map.of(
+        return Member.both(make, 1, ports, home, Format.Quorum.None.FIXED, Map.of(
                 "controller.quorum.voters", "1@127.0.0.1:" + ports[1],
                 "offsets.topic.replication.factor", "1", "transaction.state.log.num.partitions", "4",
                 "transaction.state.log.replication.factor", "1", "transaction.state.log.min.isr", "1"));
-        return new Lab(home, node.start(), "127.0.0.1:" + ports[0]);
     }
 
     Admin admin() {

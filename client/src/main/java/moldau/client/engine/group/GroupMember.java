@@ -4,10 +4,17 @@ import java.util.List;
 import java.util.function.Supplier;
 import moldau.client.Assignor;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.engine.ConsumerContext;
 
 /// A consumer's place in its group, by whichever protocol it keeps it. On the consumer's thread, unless said
 /// otherwise.
 public interface GroupMember {
+    /// Makes the member for a consumer that is being opened.
+    @FunctionalInterface
+    interface Protocol {
+        GroupMember member(ConsumerContext context, CoordinatorFinder coordinator, HeldPartitions held);
+    }
+
     /// Wants to be in the group, for these.
     void subscribe(List<String> topics);
 

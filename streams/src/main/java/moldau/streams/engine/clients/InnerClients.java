@@ -18,6 +18,7 @@ import moldau.client.Producer;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.net.Links;
@@ -93,6 +94,16 @@ public final class InnerClients {
         return new SuppliedTaskConsumer(supplier.getConsumer(all), assignor);
     }
 
+    /// Whether members are consumers of our own making, which can speak another protocol.
+    public boolean hasPlainMembers() {
+        return isPlain(member("", 1));
+    }
+
+    /// As [#consumer(String, int)], by a protocol of the caller's.
+    public TaskConsumer consumer(String thread, int number, GroupMember.Protocol protocol) {
+        return plain(member(consumerId(thread), number), protocol);
+    }
+
     public TaskConsumer restoreConsumer(String thread) {
         Given its = restoreReader(restoreConsumerId(thread));
         return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getRestoreConsumer(copy(its)), null);
@@ -151,10 +162,17 @@ public final class InnerClients {
     }
 
     private TaskConsumer plain(Given its) {
+        return plain(its, null);
+    }
+
+    /// @param protocol null to go by the settings
+    private TaskConsumer plain(Given its, GroupMember.Protocol protocol) {
         String group = its.texts().get("group.id");
         return counted("kafka.consumer", its, registry -> {
             ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
-            Consumer consumer = Consumer.open(world, its.texts(), new PolledRecords.Shaping(), List.of(), counters);
+            var shape = new PolledRecords.Shaping();
+            Consumer consumer = protocol == null ? Consumer.open(world, its.texts(), shape, List.of(), counters)
+                    : Consumer.openAs(world, its.texts(), shape, protocol, counters);
             return new PlainTaskConsumer(consumer, group, registry, counters);
         });
     }

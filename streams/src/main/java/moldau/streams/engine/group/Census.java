@@ -10,8 +10,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import moldau.base.fault.Malformed;
 import moldau.client.Groups;
+import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
+import moldau.wire.message.StreamsGroupDescribeResponse;
 
 /// An application from outside: its instances and what each works on, as their group has it. They may be
 /// of Kafka Streams as well.
@@ -64,6 +66,42 @@ public record Census(List<Process> processes) {
         ThreadSubscription first = ThreadSubscription.read(threads.getFirst().said().userData());
         return new Process(id, first.endpoint(), threads.getFirst().host(), threads.size(), active, standby, coming,
                 Announcement.of(first.tags()));
+    }
+
+    /// Of a streams group.
+    ///
+    /// @throws Malformed if its members do not name their processes and tasks as Streams does
+    public static Census of(StreamsGroups.Running group) {
+        Map<String, List<StreamsGroupDescribeResponse.Member>> byProcess = new LinkedHashMap<>();
+        for (var each : group.group().members()) {
+            byProcess.computeIfAbsent(each.processId(), _ -> new ArrayList<>()).add(each);
+        }
+        try {
+            return new Census(byProcess.values().stream().map(threads -> process(group, threads)).toList());
+        } catch (IllegalArgumentException strange) {
+            throw new Malformed(strange.getMessage());
+        }
+    }
+
+    private static Process process(StreamsGroups.Running group, List<StreamsGroupDescribeResponse.Member> threads) {
+        Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
+        Set<TaskId> standby = new TreeSet<>();
+        for (var each : threads) {
+            for (TaskId task : ids(each.assignment().activeTasks())) {
+                active.put(task, group.inputs(Integer.toString(task.subtopology()), task.partition()));
+            }
+            standby.addAll(ids(each.assignment().standbyTasks()));
+            standby.addAll(ids(each.assignment().warmupTasks()));
+        }
+        var first = threads.getFirst();
+        return new Process(UUID.fromString(first.processId()),
+                first.userEndpoint() == null ? "" : first.userEndpoint().host() + ":" + first.userEndpoint().port(),
+                first.clientHost(), threads.size(), active, standby);
+    }
+
+    private static List<TaskId> ids(List<StreamsGroupDescribeResponse.Tasks> rows) {
+        return rows.stream().flatMap(row -> row.partitions().stream()
+                .map(each -> new TaskId(Integer.parseInt(row.subtopologyId()), each))).toList();
     }
 
     public int threads() {

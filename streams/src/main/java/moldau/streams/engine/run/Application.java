@@ -230,10 +230,14 @@ final class Application implements AutoCloseable {
                 standbys(), tags == null ? List.of() : tags);
     }
 
-    /// With `group.protocol=streams`, programs expect the group's setting on the brokers to say it.
+    boolean asksForStreamsGroup() {
+        return config.settings().get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams");
+    }
+
+    /// Who asks for a streams group and gets a classic one expects the group's setting on the brokers to say it.
     private int standbys() {
         int own = config.settings().get(StreamsSettings.NUM_STANDBY_REPLICAS);
-        if (!config.settings().get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) return own;
+        if (!asksForStreamsGroup()) return own;
         try {
             return admin.configs(Admin.GROUP, id, List.of("streams.num.standby.replicas")).stream()
                     .filter(each -> each.value() != null).mapToInt(each -> Integer.parseInt(each.value()))

@@ -109,9 +109,10 @@ public final class Engine {
         if (plan.subTopologies().isEmpty() && plan.globalTables().isEmpty()) {
             throw new TopologyException("It reads nothing. Add a stream, a table or a global store.");
         }
-        if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")) {
-            LOG.warn("{} has group.protocol=streams, and runs on the classic protocol all the same: its instances"
-                    + " assign the tasks, and tools show it as a consumer group.", id);
+        if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")
+                && settings.get(StreamsSettings.NUM_STANDBY_REPLICAS) > 0) {
+            LOG.warn("In a streams group num.standby.replicas has no effect. Set it for the group: kafka-configs.sh"
+                    + " --alter --group {} --add-config streams.num.standby.replicas=N", id);
         }
         // A wrong name is to be refused here, not by the first thread.
         config.instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
@@ -410,7 +411,8 @@ public final class Engine {
             case LEAVE_GROUP -> true;
             case REMAIN_IN_GROUP -> false;
             case DEFAULT -> application != null && !application.clients().isStatic()
-                    && (!directory.isKept() || threads.values().stream().anyMatch(TaskLoop::isAlone));
+                    && (!directory.isKept() || application.asksForStreamsGroup()
+                            || threads.values().stream().anyMatch(TaskLoop::isAlone));
         };
     }
 

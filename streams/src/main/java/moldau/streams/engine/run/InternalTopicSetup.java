@@ -49,8 +49,16 @@ final class InternalTopicSetup {
         return counts;
     }
 
+    short replication() {
+        return replication;
+    }
+
+    Map<String, String> settings(TaskLayout.Made topic) {
+        return topic.settings(overrides);
+    }
+
     private void make(TaskLayout.Made topic) {
-        Map<String, String> settings = topic.settings(overrides);
+        Map<String, String> settings = settings(topic);
         try {
             admin.createTopic(new Admin.NewTopic(
                     topic.name(), topic.partitions(), replication, settings), false);

@@ -16,6 +16,7 @@ import moldau.client.common.errors.OffsetMetadataTooLarge;
 import moldau.client.common.errors.ProducerFencedException;
 import moldau.client.common.errors.SecurityDisabledException;
 import moldau.client.common.errors.SerializationException;
+import moldau.client.common.errors.StaleMemberEpochException;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.UnknownMemberIdException;
@@ -30,7 +31,7 @@ final class Refusals {
     private static final List<Class<?>> MIGRATIONS = List.of(CommitFailedException.class,
             IllegalGenerationException.class, UnknownMemberIdException.class, FencedInstanceIdException.class,
             ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
-            UnknownProducerIdException.class, InvalidTxnStateException.class);
+            UnknownProducerIdException.class, InvalidTxnStateException.class, StaleMemberEpochException.class);
     /// The next record would fare no better, so a handler that goes on would drop them all.
     private static final List<Class<?>> HOPELESS = List.of(AuthenticationException.class,
             AuthorizationException.class, SecurityDisabledException.class, InvalidTopicException.class,

@@ -59,6 +59,24 @@ final class StreamsMember implements Assignor {
         error = ThreadAssignment.SHUT_DOWN;
     }
 
+    boolean asksForTheEnd() {
+        return error == ThreadAssignment.SHUT_DOWN;
+    }
+
+    Map<TaskId, Long> offsetSums() {
+        return offsetSums.get();
+    }
+
+    /// In a streams group the broker assigns, and the thread hears of it here.
+    ///
+    /// @param topics watches those of its tasks; may be null
+    void told(ThreadAssignment assignment, Map<TaskId, Set<TopicPartition>> active, TopicWatch topics) {
+        this.assignment = assignment;
+        this.topics = topics;
+        this.active.clear();
+        this.active.putAll(active);
+    }
+
     @Override
     public byte[] userData() {
         Map<String, String> tags = new LinkedHashMap<>();

@@ -156,7 +156,7 @@ final class TaskLoop implements Runnable {
     private void open() {
         InnerClients clients = application.clients();
         StreamsConfig config = application.config();
-        consumer = clients.consumer(name, number);
+        consumer = StreamsGroupTasks.consumer(application, member, name, number);
         sender = new RecordSender(clients.producer(name, number, application.directory().processId()),
                 config.productionExceptionHandler(), config.exactlyOnce());
         restorer = new StoreRestorer(application, clients.restoreConsumer(name), name, meters);

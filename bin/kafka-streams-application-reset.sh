@@ -1,0 +1,3 @@
+#!/usr/bin/env bash
+. "$(dirname "${BASH_SOURCE[0]}")/script.sh"
+launch kafka-streams-application-reset "$@"

@@ -1,0 +1,87 @@
+package moldau.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import moldau.client.net.Links;
+import moldau.wire.message.StreamsGroupDescribeRequest;
+import moldau.wire.message.StreamsGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupDescribeResponse.Subtopology;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
+
+/// Streams groups (KIP-1071) as an administrator sees them. Their offsets are those of any group: see [Groups]. Every
+/// method blocks.
+public final class StreamsGroups {
+    private static final int LEAVES = -1;
+
+    private final Groups groups;
+    private final Links links;
+
+    StreamsGroups(Groups groups, Links links) {
+        this.groups = groups;
+        this.links = links;
+    }
+
+    /// A streams group, and how many partitions the topics have that it reads.
+    public record Running(StreamsGroupDescribeResponse.Group group, Map<String, Integer> partitions) {
+        /// None if the broker does not tell them.
+        public List<Subtopology> subtopologies() {
+            return StreamsGroups.subtopologies(group);
+        }
+
+        /// What one task reads.
+        public SortedSet<TopicPartition> inputs(String subtopology, int partition) {
+            var inputs = new TreeSet<TopicPartition>();
+            for (Subtopology each : subtopologies()) {
+                if (!each.subtopologyId().equals(subtopology)) continue;
+                for (String topic : topics(each)) {
+                    if (partition < partitions.getOrDefault(topic, 0)) inputs.add(new TopicPartition(topic, partition));
+                }
+            }
+            return inputs;
+        }
+
+        /// What the active tasks of an assignment read.
+        public List<TopicPartition> inputs(StreamsGroupDescribeResponse.Assignment assignment) {
+            var inputs = new TreeSet<TopicPartition>();
+            for (var row : assignment.activeTasks()) {
+                for (int each : row.partitions()) inputs.addAll(inputs(row.subtopologyId(), each));
+            }
+            return List.copyOf(inputs);
+        }
+    }
+
+    /// @throws Refused with GROUP_ID_NOT_FOUND if there is none of that name, or it is of another kind
+    public Running describe(String group) {
+        var request = StreamsGroupDescribeRequest.DEFAULT.withGroupIds(List.of(group));
+        var answer = groups.ask(group, request, Short.MAX_VALUE, StreamsGroupDescribeResponse.class);
+        var found = Groups.only(group, answer.groups(), StreamsGroupDescribeResponse.Group::groupId);
+        Refused.check(found.errorCode(), "group " + group, found.errorMessage());
+        List<String> read = subtopologies(found).stream().flatMap(each -> topics(each).stream()).toList();
+        var partitions = new HashMap<String, Integer>();
+        for (var each : links.metadata(read, false).topics()) partitions.put(each.name(), each.partitions().size());
+        return new Running(found, partitions);
+    }
+
+    private static List<Subtopology> subtopologies(StreamsGroupDescribeResponse.Group group) {
+        return group.topology() == null || group.topology().subtopologies() == null
+                ? List.of() : group.topology().subtopologies();
+    }
+
+    private static List<String> topics(Subtopology subtopology) {
+        var topics = new ArrayList<>(subtopology.sourceTopics());
+        for (var each : subtopology.repartitionSourceTopics()) topics.add(each.name());
+        return topics;
+    }
+
+    /// Says goodbye in a member's name, which is the one way out of such a group. Whatever is answered, the member is
+    /// not in a streams group of that name afterwards, or may not be taken out by the caller.
+    void remove(String group, String memberId) {
+        groups.ask(group, StreamsGroupHeartbeatRequest.DEFAULT.withGroupId(group).withMemberId(memberId)
+                .withMemberEpoch(LEAVES), Short.MAX_VALUE, StreamsGroupHeartbeatResponse.class);
+    }
+}

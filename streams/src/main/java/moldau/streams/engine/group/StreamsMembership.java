@@ -1,0 +1,319 @@
+package moldau.streams.engine.group;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.client.engine.group.CommitIdentity;
+import moldau.streams.processor.TaskId;
+import moldau.wire.Errors;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatRequest.TaskOffset;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
+import moldau.wire.message.StreamsGroupHeartbeatResponse.EndpointPartitions;
+import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
+
+/// One thread's place in a streams group (KIP-1071), as a machine: it says when a heartbeat is due and what is in it,
+/// and eats the answers. No I/O.
+///
+/// ```
+///   OUT --introduced--> JOINING --answered--> IN --fenced, or no poll--> EXPELLED
+///                          ^                                                |
+///                          +------------------- tasks dropped --------------+
+/// ```
+///
+/// It claims a task from the moment it is told of it until the thread has closed it. A broker may hand on at once
+/// what a member does not claim, and the thread may be opening the task just then.
+public final class StreamsMembership {
+    /// Codes of statuses.
+    public static final byte MISSING_SOURCE_TOPICS = 1;
+    public static final byte INCORRECTLY_PARTITIONED_TOPICS = 2;
+    public static final byte MISSING_INTERNAL_TOPICS = 3;
+    public static final byte SHUTDOWN_APPLICATION = 4;
+    public static final byte ASSIGNMENT_DELAYED = 5;
+
+    private static final int JOINS = 0;
+    private static final int LEAVES = -1;
+    private static final int IS_AWAY = -2;
+    /// Between attempts to join that the broker refuses for the time being.
+    private static final long REFUSED_MS = 500;
+
+    public enum State { OUT, JOINING, IN, EXPELLED }
+
+    /// Tasks by role. To a thread, warming up is standing by.
+    public record Roles(Set<TaskId> active, Set<TaskId> standby, Set<TaskId> warmup) {
+        static final Roles NONE = new Roles(Set.of(), Set.of(), Set.of());
+
+        Roles with(Roles other) {
+            return new Roles(both(active, other.active), both(standby, other.standby), both(warmup, other.warmup));
+        }
+
+        public Set<TaskId> copies() {
+            return both(standby, warmup);
+        }
+
+        private static Set<TaskId> both(Set<TaskId> some, Set<TaskId> others) {
+            var all = new TreeSet<>(some);
+            all.addAll(others);
+            return all;
+        }
+    }
+
+    /// What the thread is to act on. With a new epoch the same tasks may have other partitions.
+    ///
+    /// @param round counts the times that the thread has dropped its tasks, and needs to be told them again
+    public record Orders(Roles tasks, List<EndpointPartitions> endpoints, int epoch, int round, boolean isToEnd) {}
+
+    private final long backoffMs;
+    private StreamsGroupHeartbeatRequest introduction;
+    private State state = State.OUT;
+    private int epoch = JOINS;
+    private int tenure;
+    private int round;
+    /// Whether the coordinator may know this member.
+    private boolean isKnown;
+    private boolean startsRound;
+    private boolean asksForTheEnd;
+    private Roles told = Roles.NONE;
+    private Roles held = Roles.NONE;
+    /// Null when it has to be said again.
+    private Roles said;
+    /// Null while there is nothing new.
+    private List<TaskOffset> offsets;
+    private long offsetsAtMs = Long.MAX_VALUE;
+    private int offsetIntervalMs;
+    private List<EndpointPartitions> endpoints = List.of();
+    private int endpointsEpoch;
+    private List<Status> statuses = List.of();
+    private Orders obeyed;
+    private StreamsGroupHeartbeatRequest unanswered;
+    private boolean isUnansweredOfRound;
+    private long sentMs;
+    private long beatAtMs;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    public StreamsMembership(long backoffMs) {
+        this.backoffMs = backoffMs;
+    }
+
+    /// @param introduction all that never changes: ids, topology, endpoint, tags and the time that a rebalance may take
+    public void introduce(StreamsGroupHeartbeatRequest introduction) {
+        this.introduction = introduction;
+        state = State.JOINING;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /// -1 while it has not joined. One that was expelled goes by its last epoch until it has dropped its tasks, so
+    /// that a transaction cannot commit their offsets as those of no member.
+    public int epoch() {
+        return epoch > JOINS ? epoch : -1;
+    }
+
+    public CommitIdentity identity() {
+        return state != State.IN ? CommitIdentity.OUT
+                : new CommitIdentity(Errors.NONE, epoch, introduction.memberId(), introduction.instanceId(), tenure);
+    }
+
+    /// An epoch passes whenever the group changes. A commit goes with the newest if nothing was given up since.
+    public CommitIdentity renewed(CommitIdentity asked) {
+        return state == State.IN && asked.generation() > JOINS && asked.tenure() == tenure ? identity() : asked;
+    }
+
+    /// Has the next heartbeat leave at once.
+    public void hurry() {
+        beatAtMs = Long.MIN_VALUE;
+    }
+
+    /// The thread has dropped its tasks. It gets them again when the broker has confirmed that they are still its own.
+    public void startRound(boolean asksForTheEnd) {
+        this.asksForTheEnd |= asksForTheEnd;
+        startsRound = true;
+        hurry();
+    }
+
+    /// Whether the broker wants to hear how far the thread's stores are. Older ones refuse to.
+    public boolean wantsOffsets(long nowMs) {
+        return state == State.IN && nowMs >= offsetsAtMs;
+    }
+
+    /// @param sums by task, over its changelogs; negative for a task that runs
+    public void report(Map<TaskId, Long> sums, long nowMs) {
+        offsets = sums.entrySet().stream().filter(each -> each.getValue() >= 0).map(each -> new TaskOffset(
+                Integer.toString(each.getKey().subtopology()), each.getKey().partition(), each.getValue())).toList();
+        offsetsAtMs = nowMs + offsetIntervalMs;
+        // The first assignment is to go by them.
+        if (obeyed == null && !offsets.isEmpty()) hurry();
+    }
+
+    /// When the next heartbeat is due; [Long#MAX_VALUE] if something else has to happen first.
+    public long dueMs() {
+        if (unanswered != null || state == State.OUT || state == State.EXPELLED) return Long.MAX_VALUE;
+        return said == null ? notBeforeMs : Math.max(beatAtMs, notBeforeMs);
+    }
+
+    /// The heartbeat to send now; null if none is due.
+    public StreamsGroupHeartbeatRequest beat(long nowMs) {
+        if (nowMs < dueMs()) return null;
+        // Kafka's broker takes a heartbeat without the endpoint to mean that there is none any more.
+        var request = (state == State.JOINING ? introduction : bare().withUserEndpoint(introduction.userEndpoint()))
+                .withMemberEpoch(epoch).withEndpointInformationEpoch(endpointsEpoch).withTaskOffsets(offsets);
+        Roles claimed = held.with(told);
+        if (!claimed.equals(said)) {
+            request = request.withActiveTasks(rows(claimed.active)).withStandbyTasks(rows(claimed.standby))
+                    .withWarmupTasks(rows(claimed.warmup));
+        }
+        unanswered = request.withShutdownApplication(asksForTheEnd);
+        isUnansweredOfRound = startsRound;
+        startsRound = false;
+        said = claimed;
+        offsets = null;
+        isKnown = true;
+        sentMs = nowMs;
+        beatAtMs = Long.MAX_VALUE;
+        return unanswered;
+    }
+
+    private StreamsGroupHeartbeatRequest bare() {
+        return StreamsGroupHeartbeatRequest.DEFAULT.withGroupId(introduction.groupId())
+                .withMemberId(introduction.memberId()).withInstanceId(introduction.instanceId())
+                .withShutdownApplication(asksForTheEnd);
+    }
+
+    private static List<StreamsGroupHeartbeatRequest.Tasks> rows(Set<TaskId> tasks) {
+        var partitions = new TreeMap<Integer, List<Integer>>();
+        for (TaskId each : tasks) {
+            partitions.computeIfAbsent(each.subtopology(), _ -> new ArrayList<>()).add(each.partition());
+        }
+        return partitions.entrySet().stream()
+                .map(each -> new StreamsGroupHeartbeatRequest.Tasks(each.getKey().toString(),
+                        each.getValue())).toList();
+    }
+
+    private static Set<TaskId> tasks(List<StreamsGroupHeartbeatResponse.Tasks> rows) {
+        var tasks = new TreeSet<TaskId>();
+        for (var row : rows == null ? List.<StreamsGroupHeartbeatResponse.Tasks>of() : rows) {
+            for (int each : row.partitions()) tasks.add(new TaskId(Integer.parseInt(row.subtopologyId()), each));
+        }
+        return tasks;
+    }
+
+    /// No answer came to `request`.
+    public void failed(StreamsGroupHeartbeatRequest request, long nowMs) {
+        if (request != unanswered) return;
+        unanswered = null;
+        said = null;
+        startsRound |= isUnansweredOfRound;
+        notBeforeMs = nowMs + backoffMs;
+    }
+
+    /// @return false if it was sent by the member that this one was before it left
+    public boolean answered(StreamsGroupHeartbeatRequest request, StreamsGroupHeartbeatResponse answer, long nowMs) {
+        if (request != unanswered) return false;
+        short error = answer.errorCode();
+        if (error != Errors.NONE) {
+            failed(request, nowMs);
+            if (!Errors.retriable(error)) notBeforeMs = nowMs + Math.max(backoffMs, REFUSED_MS);
+            if (isExpulsion(request, error) || error == Errors.FENCED_INSTANCE_ID) out(State.EXPELLED);
+            return true;
+        }
+        unanswered = null;
+        state = State.IN;
+        epoch = answer.memberEpoch();
+        beatAtMs = Math.min(beatAtMs, sentMs + answer.heartbeatIntervalMs());
+        if (isUnansweredOfRound) round++;
+        if (answer.status() != null) statuses = answer.status();
+        if (answer.activeTasks() != null) {
+            told = new Roles(tasks(answer.activeTasks()), tasks(answer.standbyTasks()), tasks(answer.warmupTasks()));
+        }
+        if (answer.partitionsByUserEndpoint() != null) endpoints = answer.partitionsByUserEndpoint();
+        endpointsEpoch = answer.endpointInformationEpoch();
+        if (offsetIntervalMs == 0 && answer.taskOffsetIntervalMs() > 0) offsetsAtMs = nowMs;
+        offsetIntervalMs = answer.taskOffsetIntervalMs();
+        if (offsetIntervalMs == 0) offsetsAtMs = Long.MAX_VALUE;
+        return true;
+    }
+
+    /// Whether the group has gone on without the member, which may join again. A group goes with its last member.
+    public static boolean isExpulsion(StreamsGroupHeartbeatRequest request, short error) {
+        return error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH
+                || error == Errors.GROUP_ID_NOT_FOUND && request.memberEpoch() != JOINS;
+    }
+
+    public List<Status> statuses() {
+        return statuses;
+    }
+
+    private boolean has(byte code) {
+        return statuses.stream().anyMatch(each -> each.statusCode() == code);
+    }
+
+    /// What the thread has yet to act on; null if nothing. Until the group is ready, having no tasks is no news.
+    public Orders orders() {
+        if (state != State.IN) return null;
+        boolean isToEnd = has(SHUTDOWN_APPLICATION);
+        boolean waits = has(MISSING_SOURCE_TOPICS) || has(INCORRECTLY_PARTITIONED_TOPICS)
+                || has(MISSING_INTERNAL_TOPICS) || has(ASSIGNMENT_DELAYED);
+        if (waits && !isToEnd && told.equals(Roles.NONE) && held.equals(Roles.NONE)) return null;
+        var orders = new Orders(told, endpoints, epoch, round, isToEnd);
+        if (orders.equals(obeyed)) return null;
+        held = held.with(told);
+        return orders;
+    }
+
+    /// The thread has these tasks and no others.
+    public void obeyed(Orders orders) {
+        if (state != State.IN) return;
+        if (!orders.tasks.active.containsAll(held.active)) tenure++;
+        // What it has given up is state that it has on disk.
+        if (!orders.tasks.equals(held) && offsetIntervalMs > 0) offsetsAtMs = Long.MIN_VALUE;
+        obeyed = orders;
+        held = orders.tasks;
+        if (!held.with(told).equals(said)) hurry();
+    }
+
+    /// The thread has not polled for too long.
+    ///
+    /// @return what tells the coordinator; null if the member is not in the group anyway
+    public StreamsGroupHeartbeatRequest expire() {
+        if (state != State.IN) return null;
+        out(State.EXPELLED);
+        return farewell(introduction.instanceId() != null);
+    }
+
+    /// The tasks that were lost are closed, so the member may join again.
+    public void dropped() {
+        if (state != State.EXPELLED) return;
+        state = State.JOINING;
+        epoch = JOINS;
+    }
+
+    /// @param isBack whether its tasks are to wait for it, which only those of a static member can
+    /// @return what tells the coordinator; null if it does not know the member
+    public StreamsGroupHeartbeatRequest leave(boolean isBack) {
+        out(State.OUT);
+        return isKnown ? farewell(isBack) : null;
+    }
+
+    private StreamsGroupHeartbeatRequest farewell(boolean isBack) {
+        isKnown = isBack && state != State.OUT;
+        return bare().withMemberEpoch(isBack ? IS_AWAY : LEAVES);
+    }
+
+    private void out(State next) {
+        state = next;
+        tenure++;
+        round++;
+        told = Roles.NONE;
+        held = Roles.NONE;
+        said = null;
+        offsets = null;
+        offsetIntervalMs = 0;
+        statuses = List.of();
+        unanswered = null;
+    }
+}
