@@ -109,7 +109,8 @@ class StreamsProtocolTest {
                 Lab.until("known", () -> first.metadataForAllStreamsClients().stream()
                         .filter(each -> each.topicPartitions().size() == 2 && each.standbyTopicPartitions().size() == 1)
                         .count() == 2);
-                assertTrue(say("stream describe two").getFirst().startsWith("two: Stable, instances 2, threads 2, tasks 4"));
+                assertTrue(say("stream describe two").getFirst()
+                        .startsWith("two: Stable, instances 2, threads 2, tasks 4"));
                 assertTrue(say("group describe two").getFirst().contains("streams group at epoch"));
                 assertEquals(2, say("kafka-streams-groups @ --describe --group two --members").stream()
                         .filter(each -> each.matches(".* ACTIVE: 0:\\[.\\]; 1:\\[.\\]; STANDBY: 1:\\[.\\];")).count());
@@ -130,7 +131,8 @@ class StreamsProtocolTest {
         lab.write("new-in", "1=b");
         try (var _ = started("new", 1, "counts")) {
             assertEquals(List.of("a=1", "b=1"), lab.read("new-out", 2));
-            assertTrue(say("kafka-streams-application-reset @ --application-id new").getFirst().contains("still active"));
+            assertTrue(say("kafka-streams-application-reset @ --application-id new").getFirst()
+                    .contains("still active"));
         }
         assertTrue(say("kafka-streams-groups @ --list --state Empty").contains("new Empty"));
         assertEquals(List.of("GROUP TOPIC PARTITION NEW-OFFSET", "new new-in 0 0", "new new-in 1 0"),
