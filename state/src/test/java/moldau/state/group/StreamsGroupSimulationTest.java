@@ -83,7 +83,8 @@ class StreamsGroupSimulationTest {
 
         private void leave(StreamsThread one) {
             boolean isBack = one.introduction.instanceId() != null && random.nextBoolean();
-            one.send(one.request().withTopology(null).withMemberEpoch(isBack ? TaskStanding.IS_AWAY : TaskStanding.LEAVES));
+            one.send(one.request().withTopology(null).withMemberEpoch(isBack
+                    ? TaskStanding.IS_AWAY : TaskStanding.LEAVES));
             threads.remove(one);
         }
 

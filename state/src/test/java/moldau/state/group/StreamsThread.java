@@ -52,7 +52,8 @@ final class StreamsThread {
 
     /// Asks, and takes no notice of the answer.
     StreamsAnswer send(StreamsGroupHeartbeatRequest request) {
-        return stage.<StreamsAnswer>ask(_ -> stage.coordinator.streamsGroupHeartbeat(stage.caller(1), request)).answer();
+        return stage.<StreamsAnswer>ask(_ -> stage.coordinator.streamsGroupHeartbeat(stage.caller(1),
+                request)).answer();
     }
 
     StreamsGroupHeartbeatResponse beat() {
