@@ -91,8 +91,9 @@ class EverySettingTest {
         for (Setting<?> each : GroupSettings.TABLE.all()) {
             // `group.consumer.min.session.timeout.ms` bounds `consumer.session.timeout.ms`.
             String plain = key.replaceFirst("^group\\.", "").replaceFirst("^(\\w+)\\.(min|max)\\.", "$1.");
-            boolean isIts = key.startsWith("group.") && plain.equals(each.key());
-            if (isIts && ofGroups.contains(plain)) return true;
+            boolean isIts = key.startsWith("group.")
+                    && List.of(each.key(), each.key().replace(".num.", ".")).contains(plain);
+            if (isIts && ofGroups.contains(each.key())) return true;
         }
         return false;
     }
