@@ -11,6 +11,7 @@ import moldau.broker.Vitals.Asked;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.metrics.ClientFigures;
+import moldau.broker.metrics.GroupFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.DataDirectories;
@@ -29,14 +30,15 @@ record BrokerVitals(
         return Metric.gauge("kafka.log", "LogManager", name, help);
     }
 
-    private record OfLoop(List<PartitionFigures> partitions, ConnectionFigures connections) {}
+    private record OfLoop(List<PartitionFigures> partitions, ConnectionFigures connections, GroupFigures groups) {}
 
     void tell(Readings to) {
         var asked = new ArrayList<Asked<OfLoop>>();
         for (BrokerLoop loop : loops) {
             Shard shard = loop.shard();
             ClientConnections of = loop.connections();
-            asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures())));
+            asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
+                    loop.local().groups().figures())));
             shard.traffic().tell(to);
             shard.waits().tell(to);
             of.meters().tell(to);
@@ -49,6 +51,7 @@ record BrokerVitals(
             OfLoop known = each.await();
             if (known == null) continue;
             known.connections.tell(to);
+            known.groups.tell(to);
             for (PartitionFigures partition : known.partitions) partition.tell(to);
         }
     }

@@ -1,8 +1,10 @@
 package moldau.broker.coordinator;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.function.BiConsumer;
 import moldau.base.Random;
+import moldau.broker.metrics.GroupFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -21,12 +23,16 @@ import moldau.state.group.GroupRecords;
 import moldau.state.group.ShareLimits;
 import moldau.state.group.StreamsLimits;
 import moldau.wire.WireWriter;
+import moldau.wire.message.ListGroupsRequest;
+import moldau.wire.message.ListGroupsResponse;
 
 /// The group coordinators of one shard: one for each partition of `__consumer_offsets` that we lead
 /// there. On the shard's loop.
 public final class GroupCoordinators implements Component {
     private final Shard shard;
     private final Coordinators<GroupRecord, GroupCoordinator> coordinators;
+    /// Of coordinators that have ended, so that the sum never falls.
+    private long formerAssignments;
 
     /// Asks one coordinator.
     public interface Question<A> {
@@ -59,7 +65,23 @@ public final class GroupCoordinators implements Component {
 
     @Override
     public void leadsNoMore(Partition partition) {
+        long before = assignments();
         coordinators.leadsNoMore(partition);
+        formerAssignments += before - assignments();
+    }
+
+    private long assignments() {
+        long count = 0;
+        for (var each : coordinators.all()) count += each.machine().streamsAssignmentCount();
+        return count;
+    }
+
+    public GroupFigures figures() {
+        var groups = new ArrayList<ListGroupsResponse.Group>();
+        for (var each : coordinators.all()) {
+            if (each.isActive()) groups.addAll(each.machine().listGroups(ListGroupsRequest.DEFAULT).answer().groups());
+        }
+        return new GroupFigures(groups, formerAssignments + assignments());
     }
 
     /// Consumer groups look at topics that changed, and committed offsets of deleted topics go with

@@ -73,6 +73,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     private final ShareMembers shareMembers;
     private final ShareOffsets shareOffsets;
+    private final StreamsAssignments streamsAssignments;
     private final StreamsMembers streamsMembers;
     private final Topics topics;
     private boolean active;
@@ -103,7 +104,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         descriptions = new Descriptions(groups);
         shareMembers = new ShareMembers(shareLimits, groups, topics, alarms);
         shareOffsets = new ShareOffsets(shareLimits, groups, topics);
-        streamsMembers = new StreamsMembers(streamsLimits, groups, topics, alarms);
+        streamsAssignments = new StreamsAssignments(topics, alarms);
+        streamsMembers = new StreamsMembers(streamsLimits, groups, topics, streamsAssignments);
     }
 
     /// The calendar as seen from the clock of timers: needed before `activate`, and again when the
@@ -190,6 +192,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     public Decision<GroupRecord, StreamsGroupDescribeResponse.Group> describeStreamsGroup(String id) {
         return Decision.answer(StreamsDescriptions.describe(id, groups.get(id), topics));
+    }
+
+    /// How often it has given out the tasks of a streams group.
+    public long streamsAssignmentCount() {
+        return streamsAssignments.count();
     }
 
     /// The decisions on members of share groups.

@@ -37,10 +37,16 @@ final class StreamsAssignments {
 
     private final Topics topics;
     private final Alarms alarms;
+    private long count;
 
     StreamsAssignments(Topics topics, Alarms alarms) {
         this.topics = topics;
         this.alarms = alarms;
+    }
+
+    /// How many assignments have been made.
+    long count() {
+        return count;
     }
 
     /// The group's record for these topics and settings, in its present epoch.
@@ -65,6 +71,7 @@ final class StreamsAssignments {
         long pauseMs = epoch > group.targetEpoch() ? pauseMs(group, beat) : 0;
         if (epoch > group.targetEpoch() && pauseMs == 0) {
             assign(group, layout, beat.limits().standbys(), records);
+            count++;
             records.add(StreamsGroupRecords.targetHead(group.id(),
                     new StreamsGroupTargetAssignmentMetadataValue(epoch, beat.caller().wallMs())));
         }

@@ -22,11 +22,11 @@ final class StreamsMembers {
     private final Topics topics;
     private final StreamsAssignments assignments;
 
-    StreamsMembers(StreamsLimits.OfGroup limits, Groups groups, Topics topics, Alarms alarms) {
+    StreamsMembers(StreamsLimits.OfGroup limits, Groups groups, Topics topics, StreamsAssignments assignments) {
         this.limits = limits;
         this.groups = groups;
         this.topics = topics;
-        this.assignments = new StreamsAssignments(topics, alarms);
+        this.assignments = assignments;
     }
 
     Decision<GroupRecord, StreamsAnswer> heartbeat(Caller caller, StreamsGroupHeartbeatRequest request) {

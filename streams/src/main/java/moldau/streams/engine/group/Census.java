@@ -96,7 +96,7 @@ public record Census(List<Process> processes) {
         var first = threads.getFirst();
         return new Process(UUID.fromString(first.processId()),
                 first.userEndpoint() == null ? "" : first.userEndpoint().host() + ":" + first.userEndpoint().port(),
-                first.clientHost(), threads.size(), active, standby);
+                first.clientHost(), threads.size(), active, standby, Set.of(), Announcement.NONE);
     }
 
     private static List<TaskId> ids(List<StreamsGroupDescribeResponse.Tasks> rows) {

@@ -399,7 +399,7 @@ public final class Engine {
                 && membership != GroupMembershipOperation.REMAIN_IN_GROUP
                 && shown().stream().anyMatch(each -> each.isRunning() && !each.changelogs().isEmpty())
                 && (membership == GroupMembershipOperation.LEAVE_GROUP || !application.clients().isStatic())
-                && threads.values().stream().noneMatch(TaskLoop::isAlone);
+                && threads.values().stream().allMatch(TaskLoop::mayHandOver);
         if (isHandingOver) for (TaskLoop each : threads.values()) each.handOver(handOverMs, leavesGroup(membership));
         else endThreads(leavesGroup(membership));
     }

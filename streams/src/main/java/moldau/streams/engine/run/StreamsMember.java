@@ -34,6 +34,7 @@ final class StreamsMember implements Assignor {
     private Plan led;
     private TopicWatch topics;
     private volatile boolean isAlone;
+    private volatile boolean isInStreamsGroup;
     private volatile int error = ThreadAssignment.NONE;
 
     /// @param offsetSums of the thread's tasks, as in [ThreadSubscription]
@@ -71,10 +72,16 @@ final class StreamsMember implements Assignor {
     ///
     /// @param topics watches those of its tasks; may be null
     void told(ThreadAssignment assignment, Map<TaskId, Set<TopicPartition>> active, TopicWatch topics) {
+        isInStreamsGroup = true;
         this.assignment = assignment;
         this.topics = topics;
         this.active.clear();
         this.active.putAll(active);
+    }
+
+    /// Any thread may ask.
+    boolean isInStreamsGroup() {
+        return isInStreamsGroup;
     }
 
     @Override

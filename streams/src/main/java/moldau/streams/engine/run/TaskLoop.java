@@ -514,6 +514,11 @@ final class TaskLoop implements Runnable {
         return member.isAlone();
     }
 
+    /// Whether there is somebody to hand tasks over to. The broker of a streams group moves them at once.
+    boolean mayHandOver() {
+        return !member.isAlone() && !member.isInStreamsGroup();
+    }
+
     /// How far changelogs have been read that are being read now.
     Map<TopicPartition, Long> applied() {
         return restorer == null ? Map.of() : restorer.applied();
