@@ -169,8 +169,8 @@ public final class StreamsSettings {
     /// Ours: Kafka gives each store memory of its own.
     public static final Setting<Long> MOLDAU_STATE_MEMORY_MAX_BYTES =
             TABLE.add(ofLong("moldau.state.memory.max.bytes", -1).atLeast(-1)
-                    .note("Memory for all stores on disk of this process together; -1: no bound, "
-                            + "each store takes up to 100 MB."));
+                    .note("Memory for RocksDB, caches and buffers of this process together; -1: no bound, "
+                            + "each store on disk takes up to 100 MB."));
     public static final Setting<String> MOLDAU_GENERATED_NAMES =
             TABLE.add(ofString("moldau.generated.names").oneOf("kafka", "first-release").low()
                     .note("`first-release`: stores and topics keep the names that Moldau's first release generated; "

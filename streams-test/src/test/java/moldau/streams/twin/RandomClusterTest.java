@@ -72,16 +72,24 @@ class RandomClusterTest {
         throw new AssertionError("these programs differ: " + numbers, differing.get(numbers.iterator().next()));
     }
 
-    private void runOn(Path directory) {
+    static Node start(OsWorld world, Path directory) {
         var settings = NodeSettings.development(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + freePort(),
                 "log.dirs", directory.resolve("data").toString(), "moldau.durability", "replicated",
                 "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1",
                 "auto.create.topics.enable", "false", "group.initial.rebalance.delay.ms", "0"));
+        return Node.start(world, ((NodeSettings.Read.Good) settings).node(), "");
+    }
+
+    static String address(Node node) {
+        return node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow()
+                .bound().toString();
+    }
+
+    private void runOn(Path directory) {
         try (OsWorld world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
-            Node node = Node.start(world, ((NodeSettings.Read.Good) settings).node(), "");
-            String address = node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow()
-                    .bound().toString();
+            Node node = start(world, directory);
+            String address = address(node);
             for (int number = next.getAndIncrement(); number < FROM + PROGRAMS; number = next.getAndIncrement()) {
                 try {
                     int attempt = 0;

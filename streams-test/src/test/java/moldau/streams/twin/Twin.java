@@ -42,6 +42,15 @@ final class Twin {
         return twin;
     }
 
+    /// Writes the classes of a twin, for another process to have first on its class path.
+    static void write(Class<?> type, Path directory) throws IOException {
+        for (Map.Entry<String, byte[]> each : compile(List.of(source(type))).entrySet()) {
+            Path file = directory.resolve(each.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, each.getValue());
+        }
+    }
+
     private static JavaFileObject source(Class<?> type) throws IOException {
         String file = type.getName().replace('.', '/') + ".java";
         String text = Files.readString(Path.of("src/test/java", file))

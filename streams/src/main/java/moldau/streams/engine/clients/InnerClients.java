@@ -25,6 +25,7 @@ import moldau.client.net.Links;
 import moldau.streams.AutoOffsetReset;
 import moldau.streams.KafkaClientSupplier;
 import moldau.streams.StreamsConfig;
+import moldau.streams.engine.store.MemoryShares;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 
 /// Opens the clients of an instance, with the settings that [StreamsConfig] has for them. Their names are made as in
@@ -33,13 +34,12 @@ public final class InnerClients {
     /// Settings that only clients with Kafka's interfaces obey.
     private static final List<String> HOOKS = List.of("interceptor.classes", "partitioner.class");
     private static final String BRIEF_MS = "5000";
-    /// A task writes much and waits for nothing: fewer and larger requests cost both sides less.
-    private static final String BATCH_BYTES = "131072";
     /// A member hears of a rebalance by its heartbeat, and a task that moves stands still until all have heard.
     private static final String HEARTBEAT_MS = "500";
     private static final String READER_POLL_RECORDS = "10000";
 
     private final StreamsConfig config;
+    private final RecordBuffers buffers;
     /// What the consumers in the group have in common.
     private final Map<String, String> ofMembers;
     private final World world;
@@ -47,6 +47,7 @@ public final class InnerClients {
 
     public InnerClients(StreamsConfig config, World world, KafkaClientSupplier supplier) {
         this.config = config;
+        this.buffers = new RecordBuffers(MemoryShares.of(config.originals()));
         this.ofMembers = member("", 1).texts();
         this.world = world;
         this.supplier = supplier;
@@ -122,7 +123,7 @@ public final class InnerClients {
     /// @param processId of the instance: under exactly-once, it takes its own transactions over
     public TaskProducer producer(String thread, int number, UUID processId) {
         Map<String, Object> settings = config.getProducerConfigs(producerId(thread));
-        settings.putIfAbsent("batch.size", BATCH_BYTES);
+        buffers.limitProducer(settings);
         if (config.exactlyOnce()) settings.put("transactional.id", applicationId() + "-" + processId + "-" + number);
         Given its = new Given(settings);
         if (!isPlain(its)) {
@@ -140,6 +141,7 @@ public final class InnerClients {
         Map<String, Object> settings = config.getMainConsumerConfigs(applicationId(), clientId, number);
         settings.values().removeIf(Objects::isNull);
         settings.putIfAbsent("heartbeat.interval.ms", HEARTBEAT_MS);
+        buffers.limitConsumer(settings);
         return new Given(settings);
     }
 
@@ -153,6 +155,7 @@ public final class InnerClients {
             settings.put("max.poll.records", READER_POLL_RECORDS);
         }
         settings.put("auto.offset.reset", "earliest");
+        buffers.limitConsumer(settings);
         return new Given(settings);
     }
 

@@ -30,6 +30,17 @@ public interface TaskProducer extends AutoCloseable {
     /// What the client counts. Callable from any thread.
     Map<MetricName, ? extends Metric> metrics();
 
+    /// What records take of `buffer.memory`, by those.
+    default long heldBytes() {
+        double bytes = 0;
+        for (Metric each : metrics().values()) {
+            String name = each.metricName().name();
+            if (name.equals("buffer-total-bytes")) bytes += ((Number) each.metricValue()).doubleValue();
+            if (name.equals("buffer-available-bytes")) bytes -= ((Number) each.metricValue()).doubleValue();
+        }
+        return (long) bytes;
+    }
+
     @Override
     void close();
 }

@@ -38,6 +38,9 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
 
     /// Says in the changelog how values are written.
     private static final byte VERSION = 3;
+    /// What an update takes of the heap beside its bytes, and a key that the changelog has yet to hear of; roughly.
+    private static final int UPDATE_BYTES = 360;
+    private static final int CHANGED_BYTES = 96;
 
     private final String name;
     private final boolean logging;
@@ -49,6 +52,10 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     private StoreContext context;
     private StoreMeters meters = StoreMeters.NONE;
     private long size;
+    /// Of the input records that updates were made of.
+    private long rawBytes;
+    /// What the thread's memory was last told.
+    private long heapBytes;
     private boolean isOpen;
 
     /// @param keySerde null for the application's default
@@ -83,6 +90,8 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         if (logging) {
             changed.add(keyBytes);
         }
+        // Keys that have come and gone would add up until the next commit.
+        if (isOverBound() && changed.size() > updates.size() + updates.size() / 4) release();
     }
 
     private Bytes place(K key) {
@@ -103,7 +112,26 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         slots.put(slot.key, slot);
         HeldUpdate before = updates.put(slot, update);
         size += size(slot, update) - (before == null ? 0 : size(slot, before));
+        rawBytes += rawBytes(update) - (before == null ? 0 : rawBytes(before));
         meters.buffered(updates.size(), size);
+        settle();
+    }
+
+    private static long rawBytes(HeldUpdate update) {
+        byte[] key = update.origin().sourceRawKey();
+        byte[] value = update.origin().sourceRawValue();
+        return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
+    }
+
+    private void settle() {
+        long now = size + rawBytes + (long) updates.size() * UPDATE_BYTES + (long) changed.size() * CHANGED_BYTES;
+        context.cache().addSuppressed(now - heapBytes);
+        heapBytes = now;
+    }
+
+    /// Whether the buffers of its thread take more than `moldau.state.memory.max.bytes` leaves them.
+    boolean isOverBound() {
+        return context.cache().isOverrun();
     }
 
     private static long size(Slot slot, HeldUpdate update) {
@@ -127,10 +155,13 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     }
 
     private void remove(Slot slot) {
-        size -= size(slot, updates.remove(slot));
+        HeldUpdate update = updates.remove(slot);
+        size -= size(slot, update);
+        rawBytes -= rawBytes(update);
         slots.remove(slot.key);
         assert slots.size() == updates.size() && size >= 0 : name + " has lost count of what it holds";
         meters.buffered(updates.size(), size);
+        settle();
     }
 
     /// Time of the oldest update; the largest number if there is none.
@@ -172,6 +203,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
             }
         }
         changed.clear();
+        settle();
         return true;
     }
 
@@ -202,6 +234,8 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         updates.clear();
         changed.clear();
         size = 0;
+        rawBytes = 0;
+        if (heapBytes > 0) settle();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.common.serialization.Serde;
+import moldau.streams.StreamsSettings;
 import moldau.streams.engine.store.Changelog;
 import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.task.NodeContext;
@@ -20,11 +21,15 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Rows whose updates are held back for some time, or until their window closes. Only new updates
 /// move the time: what waits when the last one came stays.
 final class SuppressedRows<K, V>
         implements Rows<K, V>, ProcessorSupplier<K, Change<V>, K, Change<V>> {
+    private static final Logger LOG = LoggerFactory.getLogger(SuppressedRows.class);
+
     /// How much may wait.
     ///
     /// @param isStrict whether a full buffer is an error
@@ -165,6 +170,7 @@ final class SuppressedRows<K, V>
         private NodeContext task;
         private SuppressBuffer<K, V> buffer;
         private long streamTime = -1;
+        private boolean hasWarned;
 
         @Override
         public void init(ProcessorContext<K, Change<V>> context) {
@@ -188,6 +194,19 @@ final class SuppressedRows<K, V>
                             + " bytes. Give it more, or let it emit early.");
                 }
                 buffer.takeWhile(this::isOverLimits, this::emit);
+            }
+            if (buffer.isOverBound()) obeyBound();
+        }
+
+        /// A buffer that must not emit early keeps its word, and takes of the heap what it needs for that.
+        private void obeyBound() {
+            if (!limits.isStrict) {
+                buffer.takeWhile(buffer::isOverBound, this::emit);
+            } else if (!hasWarned) {
+                hasWarned = true;
+                LOG.warn("Buffers of suppress take more than {} leaves them, so stores have no caches. {} holds {}"
+                        + " records and must not emit early. Raise the bound, or give it emitEarlyWhenFull().",
+                        StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), storeName, buffer.count());
             }
         }
 

@@ -44,8 +44,8 @@ import moldau.streams.ThreadMetadata;
 import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.metrics.InstanceMetrics;
+import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.task.Cleanup;
-import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsNotStartedException;
@@ -76,6 +76,7 @@ public final class Engine {
     private final String clientId;
     private final Lifecycle lifecycle;
     private final InstanceMetrics metrics;
+    private final InstanceMemory memory;
     private final LongAdder failedThreads = new LongAdder();
     private final int threadCount;
     private final NavigableMap<Integer, TaskLoop> threads = new TreeMap<>();
@@ -124,6 +125,8 @@ public final class Engine {
         this.lifecycle = new Lifecycle("stream-client [" + clientId + "]");
         this.metrics = new InstanceMetrics(clientId, config.originals());
         Overview.show(metrics, clientId, id, topology, lifecycle::state, this::aliveThreads, failedThreads);
+        this.memory = new InstanceMemory(config);
+        memory.show(metrics, clientId);
     }
 
     private int aliveThreads() {
@@ -195,6 +198,7 @@ public final class Engine {
             throw new IllegalStateException("An instance starts once; this one is " + lifecycle.state()
                     + ". Make a new KafkaStreams to start again.");
         }
+        FirstHeap.giveBack();
         directory.open();
         try {
             served = QueryEndpoint.start(config.settings());
@@ -249,16 +253,13 @@ public final class Engine {
         loop.pause(isPaused);
         threads.put(number, loop);
         states.put(loop, ThreadState.CREATED);
-        shareCache();
+        shareMemory();
         Thread.ofPlatform().name(name).daemon(false).start(() -> ScopedValue.where(WORKS_FOR, this).run(loop));
         return loop;
     }
 
-    private void shareCache() {
-        for (TaskLoop each : threads.values()) {
-            each.cache().resize(config.cacheBytes() / threads.size());
-            each.boundUncommitted(StreamTask.uncommittedBytesMax(config) / threads.size());
-        }
+    private void shareMemory() {
+        memory.share(threads.values().stream().map(TaskLoop::memory).toList());
     }
 
     /// Whether the caller is one of the threads whose end it would wait for.
@@ -339,7 +340,7 @@ public final class Engine {
                 states.remove(thread);
                 threads.remove(thread.number(), thread);
                 if (isReplaced && lifecycle.isAlive()) startThread(thread.number());
-                shareCache();
+                shareMemory();
             }
             follow();
             finishIfLast();

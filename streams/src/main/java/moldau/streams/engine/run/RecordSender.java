@@ -351,6 +351,11 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
+    /// What records take of `buffer.memory`; 0 if a producer of the program's own does not tell. For any thread.
+    long heldBytes() {
+        return producer.heldBytes();
+    }
+
     /// What the producer counts.
     Map<MetricName, ? extends Metric> metrics() {
         return producer.metrics();

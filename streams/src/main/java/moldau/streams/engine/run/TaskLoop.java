@@ -27,7 +27,7 @@ import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.ThreadMeters;
-import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
@@ -64,7 +64,7 @@ final class TaskLoop implements Runnable {
     private final Clock clock;
     private final LongSupplier programClock;
     private final StreamsMember member;
-    private final Cache cache = new Cache(0);
+    private final ThreadMemory memory = new ThreadMemory(this::outputBytes);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final long commitMs;
     private final boolean sendsWhenIdle;
@@ -80,7 +80,6 @@ final class TaskLoop implements Runnable {
     /// Null unless the instance is being closed, and hands its tasks over.
     private volatile Departure departure;
     private volatile boolean isPaused;
-    private volatile long uncommittedBytesMax = Long.MAX_VALUE;
     private boolean isClosed;
     private boolean isAssigned;
     /// Whether the open transaction is to be given up before anything else is sent.
@@ -161,7 +160,7 @@ final class TaskLoop implements Runnable {
                 config.productionExceptionHandler(), config.exactlyOnce());
         restorer = new StoreRestorer(application, clients.restoreConsumer(name), name, meters);
         tasks = new Tasks(application, consumer, sender, restorer, new Surroundings(
-                config, null, cache, application.directory().path().toFile(), application.globals().stores(),
+                config, null, memory.cache(), application.directory().path().toFile(), application.globals().stores(),
                 application.metrics()), meters);
         committer = new TaskCommitter(consumer, sender, config.exactlyOnce());
         purger = new RepartitionPurger(application);
@@ -409,12 +408,9 @@ final class TaskLoop implements Runnable {
 
     /// Whether changes of stores have to be written before more records are processed.
     private boolean isFull() {
-        return tasks.uncommittedBytes() > uncommittedBytesMax && tasks.hasProgressed();
-    }
-
-    /// @param bytesMax its part of what changes may take while they wait for a commit
-    void boundUncommitted(long bytesMax) {
-        uncommittedBytesMax = application.config().exactlyOnce() ? bytesMax : Math.min(bytesMax, PERSIST_BYTES);
+        long bytesMax = memory.uncommittedBytesMax();
+        if (!application.config().exactlyOnce()) bytesMax = Math.min(bytesMax, PERSIST_BYTES);
+        return tasks.uncommittedBytes() > bytesMax && tasks.hasProgressed();
     }
 
     /// @return whether the task has more to do
@@ -443,6 +439,10 @@ final class TaskLoop implements Runnable {
     /// Has the consumer wait with partitions of which many records are here already.
     private void regulate() {
         int most = settings.get(StreamsSettings.BUFFERED_RECORDS_PER_PARTITION);
+        long bufferedBytes = 0;
+        for (HeldTask each : tasks.all()) bufferedBytes += each.task.bufferedBytes();
+        memory.holds(tasks.uncommittedBytes(), bufferedBytes);
+        if (memory.hasEnoughInput()) most = 0;
         for (HeldTask each : tasks.all()) {
             if (!each.isRunning()) continue;
             for (TopicPartition input : each.task.inputs()) {
@@ -531,8 +531,12 @@ final class TaskLoop implements Runnable {
         if (sender != null) all.putAll(sender.metrics());
     }
 
-    Cache cache() {
-        return cache;
+    ThreadMemory memory() {
+        return memory;
+    }
+
+    private long outputBytes() {
+        return sender == null ? 0 : sender.heldBytes();
     }
 
     /// The tasks that the thread has.

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Memory for what stores hold back or remember, shared by the tasks of one thread. When it is full, the store that
-/// has most gives up what it merely remembers. If none can that has about as much as the store that wrote last, that one
-/// lets its changes go on.
+/// has most gives up what it merely remembers. If none can that has about as much as the store that wrote last, that
+/// one lets its changes go on.
 ///
 /// Buffers of `suppress` have no limit here, but under a bound for all memory they take their room from the stores.
 public final class Cache {

@@ -58,7 +58,7 @@ final class DiskBase {
     /// Readers of other threads hold it, since a closed database must not be touched.
     private final StampedLock open = new StampedLock();
     private volatile boolean closed;
-    private final DiskLoad load = new DiskLoad();
+    private final DiskLoad load;
     /// Whether the load has entries that belong here already.
     private volatile boolean isLoading;
     private final Uncommitted uncommitted = new Uncommitted();
@@ -87,6 +87,7 @@ final class DiskBase {
         ValueLayout layout = asked.kept();
         this.store = store;
         this.directory = directory;
+        this.load = new DiskLoad(MemoryShares.of(configs));
         this.options = new DiskOptions(store, configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
         DiskFamilies opened = null;
@@ -106,6 +107,7 @@ final class DiskBase {
             release(opened);
             throw refused;
         }
+        OpenBases.ALL.add(this);
     }
 
     /// Else the directory would stay locked for as long as the process lives.
@@ -241,6 +243,7 @@ final class DiskBase {
         try (WriteBatch batch = new WriteBatch()) {
             changes.fill(batch);
             db.write(writing, batch);
+            if (memory() != null) memory().wrote(batch.getDataSize());
         } catch (RocksDBException failed) {
             throw error("write", failed);
         }
@@ -391,6 +394,45 @@ final class DiskBase {
         }
     }
 
+    /// Null if there is no bound.
+    DiskMemory memory() {
+        return options.memory();
+    }
+
+    long memtableBytes() {
+        return unlessClosing(() -> db.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
+    }
+
+    /// Blocks, indexes and filters that are in no shared cache.
+    long ownBlockBytes() {
+        return unlessClosing(
+                () -> options.ownBlockBytes() + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
+    }
+
+    void emptyMemtables() {
+        unlessClosing(() -> {
+            families.flush();
+            return 0;
+        });
+    }
+
+    private interface Measure {
+        long take() throws RocksDBException;
+    }
+
+    /// For threads of other tasks, which must not wait for one that closes the database: that may wait for them.
+    private long unlessClosing(Measure measure) {
+        long stamp = open.tryReadLock();
+        if (stamp == 0) return 0;
+        try {
+            return closed ? 0 : measure.take();
+        } catch (RocksDBException failed) {
+            throw error("look after the memory of", failed);
+        } finally {
+            open.unlockRead(stamp);
+        }
+    }
+
     long fileCount() {
         long stamp = open.readLock();
         try {
@@ -447,6 +489,7 @@ final class DiskBase {
             if (end == End.DELETED) load.forget();
             else settle();
             closed = true;
+            OpenBases.ALL.remove(this);
             for (DiskEntries each : List.copyOf(iterators)) each.close();
             uncommitted.clear();
             try {

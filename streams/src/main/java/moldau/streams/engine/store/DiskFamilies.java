@@ -57,7 +57,8 @@ final class DiskFamilies {
         }
         List<ColumnFamilyDescriptor> wanted = new ArrayList<>();
         for (String name : names) {
-            wanted.add(new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), options.family()));
+            wanted.add(new ColumnFamilyDescriptor(
+                    name.getBytes(StandardCharsets.UTF_8), options.family(name.equals(family(layout)))));
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         // Commits count on the log, whatever a program has set for it: Kafka Streams has none, and ignores that.

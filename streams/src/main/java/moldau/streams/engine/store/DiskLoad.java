@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import moldau.streams.KeyValue;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
@@ -24,12 +23,16 @@ final class DiskLoad {
     private static final int ENTRY_BYTES = 96;
     /// All stores of the process are filled at the same time, and must not fill its memory.
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
-    private static final AtomicLong BYTES = new AtomicLong();
     private static final Comparator<KeyValue<byte[], byte[]>> BY_KEY =
             (one, other) -> Arrays.compareUnsigned(one.key, other.key);
 
+    private final long bytesMax;
     private List<KeyValue<byte[], byte[]>> entries = new ArrayList<>();
     private long bytes;
+
+    DiskLoad(MemoryShares shares) {
+        this.bytesMax = Math.min(BYTES_MAX, shares.restoring());
+    }
 
     /// @return whether it is time to [#take] them
     boolean add(Collection<KeyValue<byte[], byte[]>> more) {
@@ -39,8 +42,8 @@ final class DiskLoad {
             entries.add(each);
             bytes += ENTRY_BYTES + each.key.length + (each.value == null ? 0 : each.value.length);
         }
-        long all = BYTES.addAndGet(bytes - before);
-        return more.size() < MANY || entries.size() > ENTRIES_MAX || all > BYTES_MAX;
+        long all = OpenBases.LOADING_BYTES.addAndGet(bytes - before);
+        return more.size() < MANY || entries.size() > ENTRIES_MAX || all > bytesMax;
     }
 
     boolean isEmpty() {
@@ -102,7 +105,7 @@ final class DiskLoad {
 
     void forget() {
         entries = new ArrayList<>();
-        BYTES.addAndGet(-bytes);
+        OpenBases.LOADING_BYTES.addAndGet(-bytes);
         bytes = 0;
     }
 

@@ -1,39 +1,70 @@
 package moldau.streams.engine.store;
 
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.StreamsSettings;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
-/// What all databases of a process take together, if `moldau.state.memory.max.bytes` bounds it: one
-/// cache of blocks, to which buffers of writes are charged.
+/// What all databases of a process take together, if `moldau.state.memory.max.bytes` bounds it: one cache of blocks,
+/// indexes and filters, to which memtables are charged. These may have half of it.
+///
+/// RocksDB by itself flushes only a database that is being written to. Memtables of idle ones would stay, and leave
+/// the others no room, so writers look at all of them now and then.
 final class DiskMemory {
+    /// RocksDB does not work with less.
+    private static final long BYTES_MIN = 1 << 20;
+    /// Of the cache, for indexes and filters: each search needs them.
+    private static final double INDEX_SHARE = 0.3;
+    /// How many times the memtables are looked at while their share is written. They grow by a multiple of that.
+    private static final int LOOKS = 64;
     private static DiskMemory shared;
 
-    private final long bytesMax;
+    private final long bound;
+    private final long memtableBytesMax;
     private final org.rocksdb.Cache blocks;
     private final WriteBufferManager buffers;
+    private final AtomicLong writtenBytes = new AtomicLong();
+    private int users;
+    private boolean isClosed;
 
-    private DiskMemory(long bytesMax) {
-        this.bytesMax = bytesMax;
-        this.blocks = new LRUCache(bytesMax, -1, true);
-        this.buffers = new WriteBufferManager(bytesMax / 2, blocks);
+    private record Held(DiskBase base, long bytes) {}
+
+    private DiskMemory(MemoryShares shares) {
+        long bytesMax = Math.max(BYTES_MIN, shares.disk());
+        this.bound = shares.bytesMax();
+        this.memtableBytesMax = bytesMax / 2;
+        this.blocks = new LRUCache(bytesMax, -1, false, INDEX_SHARE);
+        this.buffers = new WriteBufferManager(memtableBytesMax, blocks);
     }
 
-    /// The memory of this process; null if it has no bound. It stays, as databases come and go.
+    /// The memory of this process, for one database until its [#leave]; null if there is no bound.
     ///
-    /// @throws ConfigException if another application of the process set another bound
-    static synchronized DiskMemory of(Map<String, Object> configs) {
-        Object set = configs.get(StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key());
-        long bytesMax = set == null ? -1 : Long.parseLong(set.toString().trim());
-        if (bytesMax < 0) return null;
-        if (shared == null) shared = new DiskMemory(bytesMax);
-        if (shared.bytesMax != bytesMax) {
-            throw new ConfigException(StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), bytesMax,
-                    "it bounds the whole process, where " + shared.bytesMax + " is in force");
+    /// @throws ConfigException if another application of the process has databases open under another bound
+    static DiskMemory join(MemoryShares shares) {
+        if (!shares.isBounded()) return null;
+        synchronized (DiskMemory.class) {
+            if (shared == null) shared = new DiskMemory(shares);
+            if (shared.bound != shares.bytesMax()) {
+                throw new ConfigException(StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), shares.bytesMax(),
+                        "it bounds the whole process, where " + shared.bound + " is in force");
+            }
+            shared.users++;
+            return shared;
         }
-        return shared;
+    }
+
+    void leave() {
+        synchronized (DiskMemory.class) {
+            if (--users > 0) return;
+            shared = null;
+            isClosed = true;
+            buffers.close();
+            blocks.close();
+        }
     }
 
     org.rocksdb.Cache blocks() {
@@ -42,5 +73,40 @@ final class DiskMemory {
 
     WriteBufferManager buffers() {
         return buffers;
+    }
+
+    long memtableBytesMax() {
+        return memtableBytesMax;
+    }
+
+    long blockBytes() {
+        long memtableBytes = memtables().stream().mapToLong(Held::bytes).sum();
+        synchronized (DiskMemory.class) {
+            return isClosed ? 0 : Math.max(0, blocks.getUsage() - memtableBytes);
+        }
+    }
+
+    private List<Held> memtables() {
+        List<Held> all = new ArrayList<>();
+        for (DiskBase each : OpenBases.ALL) if (each.memory() == this) all.add(new Held(each, each.memtableBytes()));
+        return all;
+    }
+
+    /// Called after each write. If memtables have three quarters of their share, the writer waits until the largest
+    /// are files.
+    void wrote(long bytes) {
+        if (writtenBytes.addAndGet(bytes) < memtableBytesMax / LOOKS) return;
+        synchronized (this) {
+            writtenBytes.set(0);
+            List<Held> all = memtables();
+            long heldBytes = all.stream().mapToLong(Held::bytes).sum();
+            if (heldBytes <= memtableBytesMax / 4 * 3) return;
+            all.sort(Comparator.comparingLong(Held::bytes).reversed());
+            for (Held each : all) {
+                if (heldBytes <= memtableBytesMax / 8 * 5) break;
+                each.base.emptyMemtables();
+                heldBytes -= each.bytes;
+            }
+        }
     }
 }

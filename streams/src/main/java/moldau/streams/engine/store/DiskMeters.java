@@ -38,7 +38,7 @@ final class DiskMeters {
         MetricGroup group = meters.group().orElse(null);
         if (group == null) return;
         for (String each : SUMMED) show(group, each, () -> property(each).sum());
-        boolean sharesCache = DiskMemory.of(context.appConfigs()) != null;
+        boolean sharesCache = MemoryShares.of(context.appConfigs()).isBounded();
         for (String each : OF_CACHE) {
             show(group, each, () -> sharesCache ? property(each).max().orElse(0) : property(each).sum());
         }

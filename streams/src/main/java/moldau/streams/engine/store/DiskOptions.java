@@ -10,6 +10,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -23,24 +24,35 @@ final class DiskOptions {
     private static final int BLOOM_BITS = 10;
     /// Of a buffer of writes.
     private static final double MEMORY_BLOOM_SHARE = 0.02;
+    /// For a family that has a few entries, and for each under a bound: a memtable grows by so much.
+    private static final long SMALL_STEP_BYTES = 16 << 10;
+    /// Under a bound, as what each database takes however little it has counts hundreds of times.
+    private static final long FILE_BUFFER_BYTES = 64 << 10;
+    private static final long READ_AHEAD_BYTES = 128 << 10;
+    /// Under a bound: the parts of all memtables that one may be, and that its filter is.
+    private static final int MEMTABLES_MIN = 4;
+    private static final int MEMORY_BLOOMS = 4096;
 
     private final String store;
     private final Options given = new Options();
+    /// Null if there is no bound.
+    private final DiskMemory shared;
     /// Null if the process has one for all.
     private final org.rocksdb.Cache ownBlocks;
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS, false);
     private final RocksDBConfigSetter setter;
     private final DBOptions database;
     private final ColumnFamilyOptions family;
+    private final ColumnFamilyOptions smallFamily;
 
     /// @param statistics null for none
     DiskOptions(String store, Map<String, Object> configs, Statistics statistics) {
         this.store = store;
-        DiskMemory shared = DiskMemory.of(configs);
+        shared = DiskMemory.join(MemoryShares.of(configs));
         ownBlocks = shared == null ? new LRUCache(BLOCK_CACHE_BYTES) : null;
-        given.setTableFormatConfig(new BlockBasedTableConfig()
+        BlockBasedTableConfig tables = new BlockBasedTableConfig()
                 .setBlockCache(shared == null ? ownBlocks : shared.blocks())
-                .setBlockSize(BLOCK_BYTES).setFormatVersion(6).setFilterPolicy(bloom));
+                .setBlockSize(BLOCK_BYTES).setFormatVersion(6).setFilterPolicy(bloom);
         given.setWriteBufferSize(WRITE_BUFFER_BYTES);
         // Half of what is asked for is not there, as with each new window: that is known without a search.
         given.setMemtablePrefixBloomSizeRatio(MEMORY_BLOOM_SHARE).setMemtableWholeKeyFiltering(true);
@@ -51,15 +63,49 @@ final class DiskOptions {
         given.setCreateIfMissing(true);
         given.setInfoLogLevel(InfoLogLevel.ERROR_LEVEL);
         given.setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors()));
-        Object named = configs.get(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG);
-        setter = named == null ? null : NamedClass.instance(NamedClass.of(
-                StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, named,
-                RocksDBConfigSetter.class));
-        if (setter != null) setter.setConfig(store, given, configs);
+        if (shared != null) bound(tables);
+        given.setTableFormatConfig(tables);
+        try {
+            setter = setter(configs);
+            if (setter != null) setter.setConfig(store, given, configs);
+        } catch (RuntimeException | Error failed) {
+            free();
+            throw failed;
+        }
         // Data and offsets must reach the disk together.
         database = new DBOptions(given).setAtomicFlush(true).setCreateMissingColumnFamilies(true);
-        if (shared != null) database.setWriteBufferManager(shared.buffers());
         family = new ColumnFamilyOptions(given);
+        smallFamily = new ColumnFamilyOptions(given).setMemtablePrefixBloomSizeRatio(0)
+                .setArenaBlockSize(SMALL_STEP_BYTES);
+    }
+
+    private static RocksDBConfigSetter setter(Map<String, Object> configs) {
+        Object named = configs.get(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG);
+        return named == null ? null : NamedClass.instance(
+                NamedClass.of(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, named, RocksDBConfigSetter.class));
+    }
+
+    /// Has all that grows with the data be in the shared cache. Indexes and filters are there in pieces, as those of
+    /// a whole file would push each other out.
+    private void bound(BlockBasedTableConfig tables) {
+        tables.setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true);
+        long bufferBytes = Math.min(WRITE_BUFFER_BYTES, shared.memtableBytesMax() / MEMTABLES_MIN);
+        double bloomShare = (double) shared.memtableBytesMax() / MEMORY_BLOOMS / bufferBytes;
+        given.setWriteBufferManager(shared.buffers()).setWriteBufferSize(bufferBytes)
+                .setMemtablePrefixBloomSizeRatio(Math.min(MEMORY_BLOOM_SHARE, bloomShare))
+                .setArenaBlockSize(SMALL_STEP_BYTES).setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
+                .setCompactionReadaheadSize(READ_AHEAD_BYTES).setTableCacheNumshardbits(1);
+    }
+
+    /// Null if there is no bound.
+    DiskMemory memory() {
+        return shared;
+    }
+
+    long ownBlockBytes() {
+        return ownBlocks == null ? 0 : ownBlocks.getUsage();
     }
 
     /// Of a file that is written beside the database.
@@ -71,16 +117,26 @@ final class DiskOptions {
         return database;
     }
 
-    ColumnFamilyOptions family() {
-        return family;
+    /// @param hasData else it has offsets, or what is left of an older format
+    ColumnFamilyOptions family(boolean hasData) {
+        return hasData ? family : smallFamily;
     }
 
     void close() {
-        if (setter != null) setter.close(store, given);
-        family.close();
-        database.close();
+        try {
+            if (setter != null) setter.close(store, given);
+        } finally {
+            smallFamily.close();
+            family.close();
+            database.close();
+            free();
+        }
+    }
+
+    private void free() {
         given.close();
         bloom.close();
         if (ownBlocks != null) ownBlocks.close();
+        if (shared != null) shared.leave();
     }
 }

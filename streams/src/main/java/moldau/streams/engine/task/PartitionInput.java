@@ -14,6 +14,9 @@ import moldau.streams.processor.api.Record;
 
 /// One input partition: records that wait, the first of them read, and the partition's time.
 final class PartitionInput {
+    /// What a record takes beside its key and value, roughly.
+    private static final int RECORD_BYTES = 128;
+
     final TopicPartition partition;
     private final StreamTask task;
     private final String source;
@@ -26,6 +29,7 @@ final class PartitionInput {
     private final TaskMeters.TopicMeters topicMeters;
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
 
+    private long waitingBytes;
     private ConsumerRecord<byte[], byte[]> head;
     private Record<Object, Object> headRecord;
     /// The largest timestamp taken from the partition; -1 if none was.
@@ -55,8 +59,19 @@ final class PartitionInput {
     void add(List<ConsumerRecord<byte[], byte[]>> records) {
         assert records.isEmpty() || waiting.isEmpty() || waiting.getLast().offset() < records.getFirst().offset()
                 : "records of " + partition + " come twice or out of order";
-        waiting.addAll(records);
+        for (ConsumerRecord<byte[], byte[]> each : records) {
+            waiting.add(each);
+            waitingBytes += bytes(each);
+        }
         advance();
+    }
+
+    private static long bytes(ConsumerRecord<byte[], byte[]> raw) {
+        return (long) RECORD_BYTES + raw.serializedKeySize() + raw.serializedValueSize();
+    }
+
+    long bytes() {
+        return waitingBytes + (head == null ? 0 : bytes(head));
     }
 
     int size() {
@@ -96,6 +111,7 @@ final class PartitionInput {
         while (head == null) {
             ConsumerRecord<byte[], byte[]> raw = waiting.poll();
             if (raw == null) return;
+            waitingBytes -= bytes(raw);
             next = raw.offset() + 1;
             Record<Object, Object> record = read(raw);
             if (record != null) {
@@ -158,6 +174,7 @@ final class PartitionInput {
 
     void clear() {
         waiting.clear();
+        waitingBytes = 0;
         head = null;
         headRecord = null;
     }

@@ -174,6 +174,13 @@ public final class StreamTask {
         return byPartition.get(partition).size();
     }
 
+    /// What the records take that wait.
+    public long bufferedBytes() {
+        long bytes = 0;
+        for (PartitionInput inlet : inlets) bytes += inlet.bytes();
+        return bytes;
+    }
+
     /// Tells whether the broker has records of a partition that are not here yet.
     public void caughtUp(TopicPartition partition, boolean caughtUp) {
         byPartition.get(partition).caughtUp = caughtUp;
@@ -294,12 +301,6 @@ public final class StreamTask {
     public void logged(Map<TopicPartition, Long> offsets) {
         stores.logged(offsets);
         stores.persist();
-    }
-
-    /// What changes that wait for a commit may take of the heap, in all tasks of an instance together.
-    public static long uncommittedBytesMax(StreamsConfig config) {
-        long asked = config.settings().get(StreamsSettings.STATESTORE_UNCOMMITTED_MAX_BYTES);
-        return asked < 0 ? Long.MAX_VALUE : Math.min(asked, Runtime.getRuntime().maxMemory() / 8);
     }
 
     /// What changes of its stores on disk take of the heap until they are [#logged].

@@ -18,11 +18,12 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
-import moldau.streams.engine.store.StoreFiles;
+import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.StoreContext;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.StorePosition;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.engine.store.ValueLayout;
@@ -52,6 +53,7 @@ final class TaskStores implements StoreContext {
     private final Serde<?> valueSerde;
     private final File directory;
     private final boolean logsPositions;
+    private final long waitingBytesMax;
     private final Map<String, StorePosition> positions = new HashMap<>();
     private final Map<String, StateStore> stores = new LinkedHashMap<>();
     private final Map<String, Restoring> restoring = new HashMap<>();
@@ -69,6 +71,8 @@ final class TaskStores implements StoreContext {
         this.around = around;
         this.logsPositions = Boolean.parseBoolean(String.valueOf(around.config().originals().get(LOGS_POSITIONS)));
         StreamsConfig config = around.config();
+        this.waitingBytesMax =
+                Math.clamp(InstanceMemory.uncommittedBytesMax(config), WAITING_BYTES_MIN, Long.MAX_VALUE / 2) * 2;
         this.keySerde = config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null
                 : config.defaultKeySerde();
         this.valueSerde = config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null ? null
@@ -95,7 +99,7 @@ final class TaskStores implements StoreContext {
     /// Twice what makes a thread commit, which it can between two records only.
     @Override
     public long waitingBytesMax() {
-        return Math.clamp(StreamTask.uncommittedBytesMax(around.config()), WAITING_BYTES_MIN, Long.MAX_VALUE / 2) * 2;
+        return waitingBytesMax;
     }
 
     Map<String, StoreFiles> files() {

@@ -1,5 +1,6 @@
 package moldau.streams.engine.store;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,7 @@ class DiskLoadTest {
     void entriesComeInOrderAndOfEachKeyTheLast() {
         Random random = new Random(7);
         for (int range : new int[] {1, 300, 100_000_000}) {
-            DiskLoad load = new DiskLoad();
+            DiskLoad load = new DiskLoad(MemoryShares.of(Map.of()));
             TreeMap<Bytes, String> wanted = new TreeMap<>();
             for (int batch = 0; batch < 3; batch++) {
                 List<KeyValue<byte[], byte[]>> entries = new ArrayList<>();
@@ -41,7 +42,7 @@ class DiskLoadTest {
 
     @Test
     void keysThatAreTheBeginningOfOthersComeFirst() {
-        DiskLoad load = new DiskLoad();
+        DiskLoad load = new DiskLoad(MemoryShares.of(Map.of()));
         load.add(List.of(new KeyValue<>(new byte[] {1, 0}, null), new KeyValue<>(new byte[] {1}, null),
                 new KeyValue<>(new byte[] {}, null), new KeyValue<>(new byte[] {-1}, null)));
         assertEquals(List.of(0, 1, 2, 1), load.take().stream().map(each -> each.key.length).toList());

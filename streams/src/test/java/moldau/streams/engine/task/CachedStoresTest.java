@@ -115,7 +115,8 @@ class CachedStoresTest {
         String value = random.nextInt(5) == 0 ? null : step + " ".repeat(
                 random.nextInt(100) == 0 ? random.nextInt(50_000) : random.nextInt(200));
         // Mostly of now, as records are.
-        long time = TICK_MS * Math.max(0, step / 100 - (random.nextInt(8) == 0 ? random.nextInt(60) : random.nextInt(2)));
+        int age = random.nextInt(8) == 0 ? random.nextInt(60) : random.nextInt(2);
+        long time = TICK_MS * Math.max(0, step / 100 - age);
         long start = Math.max(0, time - random.nextInt(2));
         boolean asksRanges = step > STEPS / 2;
         switch (random.nextInt(10)) {

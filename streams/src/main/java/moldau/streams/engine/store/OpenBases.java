@@ -1,0 +1,32 @@
+package moldau.streams.engine.store;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The databases that the process has open, and what they take of its memory. No class of RocksDB is loaded while
+/// there is none, as a program need not have that library.
+final class OpenBases {
+    static final Set<DiskBase> ALL = ConcurrentHashMap.newKeySet();
+    /// Entries that wait in the [DiskLoad]s of all.
+    static final AtomicLong LOADING_BYTES = new AtomicLong();
+
+    private OpenBases() {}
+
+    static long memtableBytes() {
+        long bytes = 0;
+        for (DiskBase each : ALL) bytes += each.memtableBytes();
+        return bytes;
+    }
+
+    /// Without caches that a program has given its stores.
+    static long blockBytes() {
+        long bytes = 0;
+        DiskMemory shared = null;
+        for (DiskBase each : ALL) {
+            bytes += each.ownBlockBytes();
+            if (each.memory() != null) shared = each.memory();
+        }
+        return shared == null ? bytes : bytes + shared.blockBytes();
+    }
+}
