@@ -56,6 +56,25 @@ record BrokerVitals(
         }
     }
 
+    /// Tells only what is counted of records and requests.
+    ///
+    /// @return the partitions here; null if a loop does not answer
+    List<PartitionFigures> glance(Readings to) {
+        var asked = new ArrayList<Asked<List<PartitionFigures>>>();
+        for (BrokerLoop loop : loops) {
+            asked.add(ask(loop, () -> PartitionFigures.of(loop.shard())));
+            loop.shard().traffic().tell(to);
+            loop.connections().meters().tell(to);
+        }
+        var all = new ArrayList<PartitionFigures>();
+        for (Asked<List<PartitionFigures>> each : asked) {
+            List<PartitionFigures> known = each.await();
+            if (known == null) return null;
+            all.addAll(known);
+        }
+        return all;
+    }
+
     private static <T> Asked<T> ask(BrokerLoop of, Supplier<T> question) {
         return Asked.ask("loop " + of.loop().index(), of.loop(), question);
     }

@@ -12,6 +12,7 @@ import moldau.base.metrics.Readings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.metrics.ClusterFigures;
+import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.quota.ClientQuotas;
 import moldau.state.cluster.ClusterImage;
@@ -117,6 +118,22 @@ public final class Vitals {
         }
         if (broker != null) to.value(STATE, known.standing.state);
         return to;
+    }
+
+    /// What is cheap enough to be asked every few seconds of a node with many partitions.
+    ///
+    /// @param counted records and requests since the start
+    /// @param image null if it may be out of date
+    /// @param partitions that are here; null if they are not known
+    /// @param certificateSeconds until that of each listener ends
+    public record Glance(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
+            Map<String, Long> certificateSeconds) {}
+
+    public Glance glance() {
+        var counted = new Readings();
+        Asked<ClusterImage> image = ask(() -> centre.silenceMs() > 0 ? null : centre.image());
+        List<PartitionFigures> partitions = broker == null ? null : broker.glance(counted);
+        return new Glance(counted, image.await(), partitions, centre.certificateSeconds());
     }
 
     /// What is wrong with this node, in words; empty if it is well.

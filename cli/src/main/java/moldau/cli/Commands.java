@@ -18,6 +18,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
+import moldau.cli.server.HistoryCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerRenew;
 import moldau.cli.server.ServerStart;
@@ -59,6 +60,7 @@ final class Commands {
             "broker ls drain",
             "balance",
             "top",
+            "history",
             "user add ls rm",
             "demo analytics",
             "migrate imports",
@@ -102,6 +104,7 @@ final class Commands {
             moldau broker ls          who holds what; drain N
             moldau balance            --plan, --apply; --replicas 3 where there are fewer
             moldau top                what is written, hot topics, groups that are behind; --once
+            moldau history            what the node here remembers: --at 03:00, --for 12h, --topic, --group
 
             moldau user add NAME      --out name.properties; ls; rm NAME
 
@@ -151,6 +154,7 @@ final class Commands {
             case "balance" -> Balance.run(terminal, rest);
             case "user" -> UserCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
+            case "history" -> HistoryCommand.run(terminal, rest);
             case "acl" -> AclCommand.run(terminal, rest);
             case "quota" -> QuotaCommand.run(terminal, rest);
             case "quorum" -> QuorumCommand.run(terminal, rest);

@@ -16,6 +16,7 @@ import moldau.client.Refused;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.Cluster;
+import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
 import moldau.console.http.Routes;
 import moldau.streams.KafkaStreams;
@@ -56,7 +57,7 @@ public final class AnalyticsDemo implements AutoCloseable {
         settings.put(StreamsConfig.DEFAULT_DSL_STORE_CONFIG, StreamsConfig.IN_MEMORY);
         settings.putAll(options.connection);
         streams = new KafkaStreams(SiteAnalytics.topology(), settings);
-        Routes routes = Apis.of(cluster, options.release, List.of("analytics"), new Pulse(null, 0));
+        Routes routes = Apis.of(cluster, options.release, List.of("analytics"), new Pulse(null, 0), NodeMemory.NONE);
         new Beacons(producer, sent).answerOn(routes);
         new Dashboard(streams, sent, options.nodes).answerOn(routes);
         console = Console.start("127.0.0.1", Console.PORT + 10, true, routes);

@@ -1,6 +1,6 @@
 package moldau.server;
 
-import java.util.List;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -25,19 +25,22 @@ final class GroupLagMetrics {
 
     private static final Metric OFFSET = group("current_offset", "Where the group goes on reading");
     private static final Metric LAG = group("lag", "Records that the group has not read yet");
+    private static final Metric OFFSET_SUM = group("current_offset_sum", "The group's offsets in a topic, added up");
+    private static final Metric LAG_SUM = group("lag_sum", "Records of a topic that the group has not read yet");
+    private static final Metric MEMBERS = group("members", "Members of the group");
     private static final Metric SECONDS = group(
             "lag_seconds", "How long ago the first record was written that the group has not read yet");
     private static final Metric LEFT = group("retention_left_seconds",
             "How long until retention may delete the first record that the group has not read yet");
 
-    private final Supplier<List<GroupLag.Row>> lag;
-    private CompletableFuture<List<GroupLag.Row>> asked;
+    private final Supplier<GroupLag.Lags> lag;
+    private CompletableFuture<GroupLag.Lags> asked;
     private long askedNanos;
     /// The last answer was late: nobody waits for the next one, and who comes after it has it.
     private volatile boolean isLate;
 
     GroupLagMetrics(GroupLag lag) {
-        this.lag = lag::rows;
+        this.lag = lag::lags;
     }
 
     private static Metric group(String name, String help) {
@@ -45,7 +48,7 @@ final class GroupLagMetrics {
     }
 
     /// Who asks while another one waits, or just after, gets the same answer.
-    private synchronized CompletableFuture<List<GroupLag.Row>> ask() {
+    private synchronized CompletableFuture<GroupLag.Lags> ask() {
         boolean isOver = asked != null && asked.isDone() && System.nanoTime() - askedNanos > FRESH_NANOS;
         if (asked == null || isOver) {
             askedNanos = System.nanoTime();
@@ -54,12 +57,12 @@ final class GroupLagMetrics {
         return asked;
     }
 
-    private List<GroupLag.Row> rows() throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<List<GroupLag.Row>> answer = ask();
+    private GroupLag.Lags lags() throws InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture<GroupLag.Lags> answer = ask();
         try {
-            List<GroupLag.Row> rows = answer.get(isLate ? 0 : PATIENCE_MS, TimeUnit.MILLISECONDS);
+            GroupLag.Lags lags = answer.get(isLate ? 0 : PATIENCE_MS, TimeUnit.MILLISECONDS);
             isLate = false;
-            return rows;
+            return lags;
         } catch (TimeoutException late) {
             isLate = true;
             throw late;
@@ -68,11 +71,15 @@ final class GroupLagMetrics {
 
     void tell(Readings to) {
         try {
-            for (GroupLag.Row each : rows()) {
+            GroupLag.Lags lags = lags();
+            lags.members().forEach((group, count) -> to.value(MEMBERS, count, "consumergroup", group));
+            for (GroupLag.Row each : lags.rows()) {
                 String[] tags = {"consumergroup", each.group(), "topic", each.partition().topic(),
                         "partition", Integer.toString(each.partition().partition())};
                 to.value(OFFSET, each.offset(), tags);
                 to.value(LAG, each.records(), tags);
+                to.value(OFFSET_SUM, each.offset(), Arrays.copyOf(tags, 4));
+                to.value(LAG_SUM, each.records(), Arrays.copyOf(tags, 4));
                 if (each.behindMs() >= 0) to.value(SECONDS, each.behindMs() / 1e3, tags);
                 if (each.leftMs() >= 0) to.value(LEFT, each.leftMs() / 1e3, tags);
             }

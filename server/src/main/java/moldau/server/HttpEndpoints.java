@@ -16,10 +16,12 @@ import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.Cluster;
 import moldau.console.api.GroupLag;
+import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
 import moldau.console.api.Sessions;
 import moldau.console.http.HttpListener;
 import moldau.console.http.Routes;
+import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,14 +99,14 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
-    static HttpEndpoints start(Node node) {
+    static HttpEndpoints start(Node node, NodeWatch watch) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
         var own = new Cluster(() -> clients.ofNode(node), null);
         parts.add(own);
         boolean isBroker = node.settings().isBroker();
-        var monitoring = new MonitoringRoutes(node.vitals(),
+        var monitoring = new MonitoringRoutes(node.vitals(), node.settings().nodeId(), watch,
                 isBroker ? new GroupLagMetrics(new GroupLag(own, node.settings().nodeId())) : null);
         parts.addFirst(JmxMetrics.offer(monitoring::readings));
         String pages = null;
@@ -114,7 +116,7 @@ final class HttpEndpoints implements AutoCloseable {
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
                 if (isBroker && (clients.guarded() != null || clients.open() != null)) {
-                    Console console = console(node, clients, address, mayMove, monitoring, parts);
+                    Console console = console(node, clients, address, mayMove, monitoring, watch.memory(), parts);
                     parts.addFirst(console);
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
@@ -138,9 +140,9 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     private static Console console(Node node, NodeClients clients, URI address, boolean mayMove,
-            MonitoringRoutes monitoring, List<AutoCloseable> parts) throws IOException {
+            MonitoringRoutes monitoring, NodeMemory memory, List<AutoCloseable> parts) throws IOException {
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
-        Function<Cluster, Routes> apis = cluster -> Apis.of(cluster, Version.text(), List.of(), pulse);
+        Function<Cluster, Routes> apis = cluster -> Apis.of(cluster, Version.text(), List.of(), pulse, memory);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
         boolean asks = clients.open() == null || !isHere(address);
         Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;

@@ -10,6 +10,7 @@ import moldau.broker.Vitals;
 import moldau.console.http.Answerer;
 import moldau.console.http.Call;
 import moldau.console.http.Routes;
+import moldau.server.watch.NodeWatch;
 
 /// What those ask who watch over a node:
 ///
@@ -20,13 +21,17 @@ import moldau.console.http.Routes;
 /// ```
 final class MonitoringRoutes {
     private final Vitals vitals;
+    private final int nodeId;
+    private final NodeWatch watch;
     private final GroupLagMetrics groups;
     private final ProcessMetrics process = new ProcessMetrics();
     private final Recent recent = new Recent();
 
     /// @param groups null without the role broker
-    MonitoringRoutes(Vitals vitals, GroupLagMetrics groups) {
+    MonitoringRoutes(Vitals vitals, int nodeId, NodeWatch watch, GroupLagMetrics groups) {
         this.vitals = vitals;
+        this.nodeId = nodeId;
+        this.watch = watch;
         this.groups = groups;
     }
 
@@ -58,7 +63,11 @@ final class MonitoringRoutes {
     private void metrics(Call call) throws IOException {
         Readings readings = readings();
         process.tellMachine(readings);
-        if (groups != null) groups.tell(readings);
+        watch.tell(readings);
+        if (groups != null) {
+            ExporterMetrics.tell(vitals.glance(), nodeId, readings);
+            groups.tell(readings);
+        }
         String text = Exposition.text(readings, recent, System.nanoTime());
         call.send(200, Exposition.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
     }

@@ -10,6 +10,7 @@ import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
+import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,7 @@ public final class Server implements AutoCloseable {
     private final Node node;
     /// Null until they are opened.
     private HttpEndpoints endpoints;
+    private NodeWatch watch;
     private boolean isClosed;
 
     private Server(OsWorld world, Node node) {
@@ -72,6 +74,7 @@ public final class Server implements AutoCloseable {
     ///     quorum; empty for a random one
     public static Server launch(NodeSettings settings, String clusterId) {
         HttpEndpoints.check(settings);
+        NodeWatch.check(settings);
         var world = new OsWorld(options(settings));
         try {
             return new Server(world, Node.launch(world, settings, clusterId));
@@ -111,7 +114,9 @@ public final class Server implements AutoCloseable {
     }
 
     private synchronized void openEndpoints() {
-        if (endpoints == null && !isClosed) endpoints = HttpEndpoints.start(node);
+        if (endpoints != null || isClosed) return;
+        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofNode(node)).start();
+        endpoints = HttpEndpoints.start(node, watch);
     }
 
     public Node node() {
@@ -144,6 +149,7 @@ public final class Server implements AutoCloseable {
         if (isClosed) return;
         isClosed = true;
         try {
+            if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();
             node.stop();
         } finally {

@@ -9,6 +9,7 @@ import static moldau.base.settings.Setting.ofString;
 import static moldau.base.settings.Setting.ofUnsetList;
 
 import java.util.List;
+import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
@@ -249,6 +250,20 @@ public final class BrokerSettings {
     public static final Setting<Long> MOLDAU_SCRUB_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.scrub.bytes.per.second", 4_194_304).atLeast(0).internal()
                     .note("Bytes of logs read per second to look for rot; 0 for none."));
+
+    /// Ours, as the next three: what a node warns of, and whom. The address is a secret, as those of chats are.
+    public static final Setting<Secret> MOLDAU_WARNINGS_URL =
+            TABLE.add(Setting.ofPassword("moldau.warnings.url").internal()
+                    .note("A web address to which the beginning and the end of each warning are posted as JSON."));
+    public static final Setting<String> MOLDAU_WARNINGS_TOPIC =
+            TABLE.add(ofString("moldau.warnings.topic", "").internal()
+                    .note("A topic to which the beginning and the end of each warning are written; empty for none."));
+    public static final Setting<List<String>> MOLDAU_WARNINGS_OFF =
+            TABLE.add(ofList("moldau.warnings.off").internal()
+                    .note("Rules that do not warn, or not of some: certificate-ends, group-falls-behind:test-*."));
+    public static final Setting<Integer> MOLDAU_WARNINGS_DISK_HOURS =
+            TABLE.add(ofInt("moldau.warnings.disk.hours", 12).between(1, 720).internal()
+                    .note("How many hours before a disk is full there is a warning."));
 
     private BrokerSettings() {}
 }

@@ -52,10 +52,12 @@ public record PartitionFigures(
     private static final Metric PRODUCERS = replicas("ProducerIdCount", "Producers whose sequence numbers are kept");
 
     /// @param stableLag committed records behind the last stable offset
-    record LogFigures(long start, long end, long stableLag, int segments, long bytes, int producers) {
+    public record LogFigures(
+            long start, long end, long highWatermark, long stableLag, int segments, long bytes, int producers) {
         static LogFigures of(Log log) {
-            return new LogFigures(log.startOffset(), log.endOffset(), log.highWatermark() - log.lastStableOffset(),
-                    log.segmentCount(), log.sizeBytes(), log.producerCount());
+            return new LogFigures(log.startOffset(), log.endOffset(), log.highWatermark(),
+                    log.highWatermark() - log.lastStableOffset(), log.segmentCount(), log.sizeBytes(),
+                            log.producerCount());
         }
     }
 

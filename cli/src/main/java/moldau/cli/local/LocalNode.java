@@ -20,7 +20,7 @@ public record LocalNode(int id, Path folder) {
         return folder.resolve("server.properties");
     }
 
-    Path data() {
+    public Path data() {
         return folder.resolve("data");
     }
 

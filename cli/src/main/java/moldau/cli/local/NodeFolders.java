@@ -12,11 +12,14 @@ public final class NodeFolders {
     /// Of a node made by `--secure`.
     public static final String SECURE = "moldau-secure";
 
+    /// Their data directories.
+    public static final List<String> DATA = List.of(DEVELOPMENT, JOINED + "/data", SECURE + "/data");
+
     private NodeFolders() {}
 
     /// Where the node of this folder listens, or the cluster here, or else where a node would.
     public static String addressHere() {
-        for (String data : List.of(DEVELOPMENT, JOINED + "/data", SECURE + "/data")) {
+        for (String data : DATA) {
             NodeFile file = NodeFile.read(data);
             boolean runs = file != null && !file.address().isEmpty() && file.process() != null;
             if (runs) return file.address();

@@ -58,9 +58,10 @@ public final class Json {
         return name(name).add(value);
     }
 
+    /// @param value null becomes `null`
     public Json put(String name, BigDecimal value) {
         name(name).comma();
-        text.append(value.toPlainString());
+        text.append(value == null ? "null" : value.toPlainString());
         return this;
     }
 

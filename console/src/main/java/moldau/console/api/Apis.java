@@ -9,11 +9,12 @@ public final class Apis {
 
     /// @param release of this software, as people are told it
     /// @param pages beside the usual ones, such as `analytics`
-    /// @param pulse of the node that has this console
-    public static Routes of(Cluster cluster, String release, List<String> pages, Pulse pulse) {
+    /// @param pulse of the node that has this console, as `memory` is
+    public static Routes of(Cluster cluster, String release, List<String> pages, Pulse pulse, NodeMemory memory) {
         var routes = new Routes();
         var views = new Views(cluster);
-        new ClusterApi(cluster, views, release, pages).answerOn(routes);
+        new ClusterApi(cluster, views, release, pages, memory).answerOn(routes);
+        new HistoryApi(views, memory).answerOn(routes);
         new TopicApi(cluster, views).answerOn(routes);
         new RecordApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);

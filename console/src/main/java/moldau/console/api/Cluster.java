@@ -1,5 +1,6 @@
 package moldau.console.api;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -16,6 +17,8 @@ import moldau.wire.Errors;
 /// looks at costs nothing.
 public final class Cluster implements AutoCloseable {
     private static final String BROKERS = "bootstrap.servers";
+    /// A node that stops does not wait longer for what is still being sent.
+    private static final Duration CLOSING = Duration.ofSeconds(2);
 
     private final Supplier<Map<String, String>> connection;
     private final String user;
@@ -58,13 +61,13 @@ public final class Cluster implements AutoCloseable {
         admin().describeCluster();
     }
 
-    synchronized Admin admin() {
+    public synchronized Admin admin() {
         if (isClosed) throw new Refusal(503, "the node is stopping");
         if (admin == null) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
         return admin;
     }
 
-    synchronized Producer producer() {
+    public synchronized Producer producer() {
         if (isClosed) throw new Refusal(503, "the node is stopping");
         if (producer == null) producer = Producer.open(settings(Map.of("max.block.ms", "10000")));
         return producer;
@@ -117,6 +120,6 @@ public final class Cluster implements AutoCloseable {
     public synchronized void close() {
         isClosed = true;
         if (admin != null) admin.close();
-        if (producer != null) producer.close();
+        if (producer != null) producer.close(CLOSING);
     }
 }

@@ -25,6 +25,7 @@ import tools.jackson.core.JsonGenerator;
 final class ClusterApi {
     /// A page lists no more of the partitions that miss a copy.
     private static final int MISSING_MAX = 200;
+    private static final int WARNINGS_MAX = 20;
     private static final long NODES_EVERY_MS = 3_000;
     /// Voters fetch twice a second.
     private static final long SILENT_MS = 5_000;
@@ -36,15 +37,17 @@ final class ClusterApi {
     private final Views views;
     private final String release;
     private final List<String> pages;
+    private final NodeMemory memory;
     private final Kept<Map<Integer, Share>> shares;
     private final Kept<List<Integer>> silentVoters = new Kept<>(NODES_EVERY_MS, _ -> silentVoters());
 
     /// @param pages that this console has beside the usual ones
-    ClusterApi(Cluster cluster, Views views, String release, List<String> pages) {
+    ClusterApi(Cluster cluster, Views views, String release, List<String> pages, NodeMemory memory) {
         this.cluster = cluster;
         this.views = views;
         this.release = release;
         this.pages = pages;
+        this.memory = memory;
         this.shares = new Kept<>(NODES_EVERY_MS, _ -> shares(views.topics()));
     }
 
@@ -126,8 +129,27 @@ final class ClusterApi {
                 json.writeEndObject();
             }
             json.writeEndArray();
+            if (memory.history() != null) json.writeNumberProperty("node", memory.node());
+            warnings(json, groups);
             json.writeEndObject();
         });
+    }
+
+    /// Of groups only those that who asks may see.
+    private void warnings(JsonGenerator json, GroupView groups) {
+        json.writeArrayPropertyStart("warnings");
+        for (Warning each : memory.warnings().get().stream()
+                .filter(it -> !it.isOfGroup() || groups.groups().stream().anyMatch(g -> g.name().equals(it.subject())))
+                .limit(WARNINGS_MAX).toList()) {
+            json.writeStartObject();
+            json.writeStringProperty("rule", each.rule());
+            if (each.isOfGroup()) json.writeStringProperty("group", each.subject());
+            json.writeStringProperty("title", each.title());
+            json.writeStringProperty("detail", each.detail());
+            json.writeNumberProperty("since", each.sinceMs());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private Map<Integer, Share> shares(TopicView view) {

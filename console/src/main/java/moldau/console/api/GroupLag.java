@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import moldau.client.Admin;
@@ -23,6 +24,12 @@ public final class GroupLag {
     public record Row(
             String group, TopicPartition partition, long offset, long records, long behindMs, long leftMs) {}
 
+    /// @param members of each group, as far as they could be asked in time
+    public record Lags(List<Row> rows, Map<String, Integer> members) {}
+
+    /// Each group with members takes a question of its own.
+    private static final long MEMBERS_NANOS = 1_000_000_000L;
+
     private final Cluster cluster;
     private final int broker;
     private final WrittenAt writtenAt;
@@ -36,7 +43,7 @@ public final class GroupLag {
     }
 
     /// As of now. Blocks while brokers are asked. What nobody leads just now is left out.
-    public List<Row> rows() {
+    public Lags lags() {
         try {
             return look();
         } catch (Refused refused) {
@@ -46,7 +53,7 @@ public final class GroupLag {
         }
     }
 
-    private List<Row> look() {
+    private Lags look() {
         Admin admin = cluster.admin();
         List<Groups.Progress> groups = admin.groups().progressAt(broker);
         Map<TopicPartition, Long> ends = ends(admin, groups);
@@ -73,7 +80,26 @@ public final class GroupLag {
                         retention.leftMs(each, at.offset(), ends.get(each), behindMs)));
             });
         }
-        return rows;
+        return new Lags(rows, members(admin.groups(), groups));
+    }
+
+    private static Map<String, Integer> members(Groups asked, List<Groups.Progress> groups) {
+        var members = new HashMap<String, Integer>();
+        long beganNanos = System.nanoTime();
+        for (Groups.Progress each : groups) {
+            String name = each.group().groupId();
+            boolean isOfConsumers = List.of("classic",
+                    "consumer").contains(each.group().groupType().toLowerCase(Locale.ROOT));
+            try {
+                if (each.group().groupState().equals("Empty")) members.put(name, 0);
+                else if (isOfConsumers && System.nanoTime() - beganNanos < MEMBERS_NANOS) {
+                    members.put(name, asked.describe(name).members().size());
+                }
+            } catch (Refused _) {
+                // It has gone meanwhile.
+            }
+        }
+        return members;
     }
 
     /// Of all partitions that have a leader and a group reads.

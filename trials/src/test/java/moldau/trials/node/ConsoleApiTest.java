@@ -19,6 +19,7 @@ import moldau.client.Producer;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.Cluster;
+import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
@@ -42,7 +43,7 @@ class ConsoleApiTest {
         node = new LoneNode(home, Map.of("broker.session.timeout.ms", "20000"));
         cluster = new Cluster(node.address());
         console = Console.start("127.0.0.1", FreePort.next(), false,
-                Apis.of(cluster, "test", List.of(), new Pulse(null, 1)));
+                Apis.of(cluster, "test", List.of(), new Pulse(null, 1), NodeMemory.NONE));
     }
 
     @AfterAll

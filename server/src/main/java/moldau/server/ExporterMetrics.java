@@ -1,0 +1,74 @@
+package moldau.server;
+
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.broker.Vitals;
+import moldau.broker.metrics.PartitionFigures;
+import moldau.server.watch.Speaker;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
+
+/// Topics and brokers under the names of kafka_exporter. Its boards add up what they find, so each series is told by
+/// one node only: a partition by its leader, and all else by the [Speaker].
+final class ExporterMetrics {
+    private static final Metric BROKERS = Metric.attribute("kafka", "", "brokers", "Brokers that serve");
+    private static final Metric BROKER = Metric.attribute("kafka", "broker", "info", "1 for a broker that serves");
+    private static final Metric PARTITIONS = topic("partitions", "Partitions of the topic");
+    private static final Metric END = topic("partition_current_offset", "The offset up to which records can be read");
+    private static final Metric START = topic(
+            "partition_oldest_offset", "The offset of the first record that is still there");
+    private static final Metric LEADER = topic("partition_leader", "The broker that leads; -1 if none does");
+    private static final Metric PREFERRED = topic(
+            "partition_leader_is_preferred", "1 if the broker leads that should");
+    private static final Metric REPLICAS = topic("partition_replicas", "Replicas there should be");
+    private static final Metric IN_SYNC = topic("partition_in_sync_replica", "Replicas in sync");
+    private static final Metric MISSING = topic(
+            "partition_under_replicated_partition", "1 if replicas are not in sync");
+
+    private ExporterMetrics() {}
+
+    private static Metric topic(String name, String help) {
+        return Metric.attribute("kafka", "topic", name, help);
+    }
+
+    static void tell(Vitals.Glance glance, int nodeId, Readings to) {
+        ClusterImage image = glance.image();
+        if (image == null || glance.partitions() == null) return;
+        for (PartitionFigures each : glance.partitions()) {
+            if (each.replicas() == null) continue;
+            to.value(END, each.log().highWatermark(), tags(each.topic(), each.partition()));
+            to.value(START, each.log().start(), tags(each.topic(), each.partition()));
+        }
+        boolean speaks = Speaker.of(image) == nodeId;
+        for (var entry : image.topics()) {
+            TopicImage topic = entry.getValue();
+            if (speaks) to.value(PARTITIONS, topic.partitionCount(), "topic", topic.name());
+            for (int i = 0; i < topic.partitionCount(); i++) {
+                PartitionImage each = topic.partition(i);
+                if (each.hasLeader() ? each.leader() == nodeId : speaks) tell(each, tags(topic.name(), i), to);
+            }
+        }
+        if (!speaks) return;
+        for (var entry : image.brokers()) {
+            BrokerImage each = entry.getValue();
+            if (each.fenced() || each.listeners().isEmpty()) continue;
+            BrokerImage.Listener first = each.listeners().getFirst();
+            to.value(BROKERS, 1);
+            to.value(BROKER, 1, "id", Integer.toString(each.id()), "address", first.host() + ":" + first.port());
+        }
+    }
+
+    private static void tell(PartitionImage partition, String[] tags, Readings to) {
+        to.value(LEADER, partition.leader(), tags);
+        to.value(PREFERRED, partition.leader() == partition.preferredLeader(), tags);
+        to.value(REPLICAS, partition.replicas().size(), tags);
+        to.value(IN_SYNC, partition.isr().size(), tags);
+        to.value(MISSING, partition.isr().size() < partition.replicas().size(), tags);
+    }
+
+    private static String[] tags(String topic, int partition) {
+        return new String[] {"topic", topic, "partition", Integer.toString(partition)};
+    }
+}

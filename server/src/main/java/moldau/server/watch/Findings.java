@@ -1,0 +1,181 @@
+package moldau.server.watch;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import moldau.console.api.GroupSurvey;
+import moldau.console.api.Warning;
+import moldau.server.watch.Observation.DiskRoom;
+import moldau.server.watch.Observation.MissingReplicas;
+
+/// The conditions of the rules, and the little of the past that they need. Each is easier to stay in than to get
+/// into, so that a figure near a limit does not begin and end a warning by turns. No I/O.
+final class Findings {
+    private static final long MINUTE_MS = 60_000;
+    private static final long HOUR_MS = 60 * MINUTE_MS;
+    private static final long DAY_MS = 24 * HOUR_MS;
+    private static final long GROUP_TREND_MS = 5 * MINUTE_MS;
+    private static final long LATE_MS = MINUTE_MS;
+    private static final long LOSS_MS = 6 * HOUR_MS;
+    /// Retention frees room by leaps, so a disk is watched for long; and what filled it may be over, so also lately.
+    private static final long DISK_TREND_MS = HOUR_MS;
+    private static final long DISK_LATELY_MS = 10 * MINUTE_MS;
+    private static final long FULL_BYTES = 1_000_000_000;
+    private static final long CERTIFICATE_MS = 14 * DAY_MS;
+
+    /// @param isUnknown whether this look says nothing of a warning, neither that it holds nor that it does not
+    record Verdict(List<Warning> found, Predicate<Warning> isUnknown) {}
+
+    private record Past(long atMs, long amount, long leftMs) {}
+
+    private final int node;
+    private final long diskMs;
+    private final Map<String, ArrayDeque<Past>> groups = new HashMap<>();
+    private final Map<String, ArrayDeque<Past>> disks = new HashMap<>();
+
+    /// @param diskHours before a disk is full
+    Findings(int node, int diskHours) {
+        this.node = node;
+        this.diskMs = diskHours * HOUR_MS;
+    }
+
+    /// @param open ids of the warnings that have begun
+    Verdict of(Observation seen, Set<String> open) {
+        var found = new ArrayList<Warning>();
+        var unmeasured = new HashSet<String>();
+        var named = new HashSet<String>();
+        for (GroupSurvey.Fare each : seen.groups().all()) {
+            named.add(each.group());
+            if (each.lag() < 0 || each.behindMs() < 0) unmeasured.add(each.group());
+            else group(each, seen.atMs(), open, found);
+        }
+        if (seen.groups().isWhole()) groups.keySet().retainAll(named);
+        for (DiskRoom each : seen.disks()) disk(each, seen.atMs(), open, found, unmeasured);
+        disks.values().removeIf(each -> seen.atMs() - each.getLast().atMs > DISK_TREND_MS);
+        if (seen.replicas() != null && seen.replicas().partitions() > 0) found.add(replicas(seen.replicas()));
+        seen.certificateSeconds().forEach((listener, seconds) -> {
+            if (seconds * 1_000 < CERTIFICATE_MS) found.add(certificate(listener, seconds * 1_000));
+        });
+        return new Verdict(found, each -> switch (WarningRule.of(each.rule())) {
+            case REPLICAS_MISSING -> seen.replicas() == null;
+            case GROUP_FALLS_BEHIND, RETENTION_OVERTAKES -> unmeasured.contains(each.subject())
+                    || !seen.groups().isWhole() && !named.contains(each.subject());
+            case DISK_FILLS -> unmeasured.contains(each.id());
+            case CERTIFICATE_ENDS -> false;
+        });
+    }
+
+    /// Adds to a trend, and forgets what is too old or, after a clock was set back, of the future.
+    private static ArrayDeque<Past> trend(Map<String, ArrayDeque<Past>> all, String name, Past now, long spanMs) {
+        ArrayDeque<Past> trend = all.computeIfAbsent(name, _ -> new ArrayDeque<>());
+        trend.removeIf(each -> now.atMs - each.atMs > spanMs || each.atMs > now.atMs);
+        trend.add(now);
+        return trend;
+    }
+
+    private void group(GroupSurvey.Fare it, long nowMs, Set<String> open, List<Warning> to) {
+        Past first = trend(groups, it.group(), new Past(nowMs, it.lag(), it.leftMs()), GROUP_TREND_MS).getFirst();
+        String nobody = it.hasMembers() ? "" : " Nobody is reading.";
+        long grown = it.lag() - first.amount;
+        boolean fallsBehind = open.contains(id(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER))
+                ? it.behindMs() > LATE_MS / 2 && grown >= 0
+                : it.behindMs() > LATE_MS && grown > 0;
+        if (fallsBehind) {
+            to.add(warning(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER,
+                    "Group " + it.group() + (grown > 0 ? " falls behind" : " does not catch up"),
+                    "It is " + span(it.behindMs()) + " behind, with " + many(it.lag(), "record") + " to read"
+                            + (grown > 0 ? ": " + number(grown) + " more than " + span(nowMs - first.atMs)
+                                    + " ago." : ".")
+                            + nobody));
+        }
+        // A topic that keeps little has always little left, even for who keeps up: half of it must be used up.
+        long nearMs = Math.min(LOSS_MS, it.behindMs());
+        boolean isOvertaken = open.contains(id(WarningRule.RETENTION_OVERTAKES, it.group(), Warning.CLUSTER))
+                ? it.leftMs() < 2 * nearMs
+                : it.leftMs() < nearMs && (first.leftMs < 0 || it.leftMs() <= first.leftMs);
+        if (it.leftMs() >= 0 && isOvertaken) {
+            to.add(warning(WarningRule.RETENTION_OVERTAKES, it.group(), Warning.CLUSTER,
+                    "Group " + it.group() + " is about to lose records",
+                    "Retention may delete what it has not read "
+                            + (it.leftMs() == 0 ? "at any moment." : "in " + span(it.leftMs()) + ".") + nobody));
+        }
+    }
+
+    private void disk(DiskRoom it, long nowMs, Set<String> open, List<Warning> to, Set<String> unmeasured) {
+        String id = id(WarningRule.DISK_FILLS, it.directory(), it.node());
+        ArrayDeque<Past> trend = trend(disks, id, new Past(nowMs, it.freeBytes(), 0), DISK_TREND_MS);
+        Past lately = trend.getFirst();
+        for (Past each : trend) if (nowMs - each.atMs >= DISK_LATELY_MS) lately = each;
+        int slack = open.contains(id) ? 2 : 1;
+        String whose = "The disk of node " + it.node();
+        String room = size(it.freeBytes()) + " of " + size(it.totalBytes()) + " are free in " + it.directory();
+        String remedy = " Shorten the retention of topics, move replicas, or add room.";
+        if (it.freeBytes() < slack * Math.min(FULL_BYTES, it.totalBytes() / 100)) {
+            to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),
+                    whose + (it.freeBytes() == 0 ? " is full" : " is nearly full"), room + "." + remedy));
+        } else if (nowMs - lately.atMs < DISK_LATELY_MS) {
+            unmeasured.add(id);
+        } else {
+            double perMs = Math.min(filling(trend.getFirst(), trend.getLast()), filling(lately, trend.getLast()));
+            if (perMs <= 0 || it.freeBytes() / perMs >= slack * diskMs) return;
+            to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),
+                    whose + " will be full in " + span((long) (it.freeBytes() / perMs)),
+                    room + ", and " + size((long) (perMs * HOUR_MS)) + " go in an hour." + remedy));
+        }
+    }
+
+    private static double filling(Past from, Past to) {
+        return (double) (from.amount - to.amount) / (to.atMs - from.atMs);
+    }
+
+    private static Warning replicas(MissingReplicas it) {
+        String nodes = it.nodes().stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return warning(WarningRule.REPLICAS_MISSING, "", Warning.CLUSTER,
+                many(it.partitions(), "partition") + (it.partitions() == 1 ? " misses" : " miss") + " a copy",
+                "Copies on " + (it.nodes().size() == 1 ? "node " : "nodes ") + nodes + " are not in sync."
+                        + (it.leaderless() == 0 ? "" : " Nobody leads " + many(it.leaderless(), "partition") + "."));
+    }
+
+    private Warning certificate(String listener, long leftMs) {
+        return warning(WarningRule.CERTIFICATE_ENDS, listener, node,
+                "A certificate of node " + node + (leftMs < 0 ? " has ended" : " ends in " + span(leftMs)),
+                "Clients refuse the listener " + listener + " without a valid one. Exchange its key store, or run"
+                        + " moldau server renew.");
+    }
+
+    private static Warning warning(WarningRule rule, String subject, int node, String title, String detail) {
+        return new Warning(rule.word(), subject, node, title, detail, 0);
+    }
+
+    private static String id(WarningRule rule, String subject, int node) {
+        return warning(rule, subject, node, "", "").id();
+    }
+
+    private static String span(long ms) {
+        if (ms < 2 * MINUTE_MS) return ms / 1_000 + " s";
+        if (ms < 2 * HOUR_MS) return ms / MINUTE_MS + " min";
+        return ms < 2 * DAY_MS ? ms / HOUR_MS + " h" : ms / DAY_MS + " days";
+    }
+
+    private static String number(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    private static String many(long count, String what) {
+        return number(count) + " " + what + (count == 1 ? "" : "s");
+    }
+
+    private static String size(long bytes) {
+        if (bytes < 1_000) return bytes + " B";
+        int step = Math.min(5, (int) Math.log10(bytes) / 3);
+        double value = bytes / Math.pow(1_000, step);
+        return String.format(Locale.ROOT, value < 10 ? "%.1f %cB" : "%.0f %cB", value, " kMGTP".charAt(step));
+    }
+}

@@ -1,0 +1,143 @@
+package moldau.server.watch;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import moldau.broker.Vitals;
+import moldau.broker.config.NodeSettings;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.console.api.Cluster;
+import moldau.console.api.GroupSurvey;
+import moldau.console.api.GroupSurvey.Fares;
+import moldau.server.watch.Observation.DiskRoom;
+import moldau.server.watch.Observation.MissingReplicas;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Ids;
+import moldau.state.cluster.PartitionImage;
+import moldau.wire.message.DescribeLogDirsRequest;
+import moldau.wire.message.DescribeLogDirsResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gathers an [Observation]. What takes questions to brokers is left unknown where they are slow, and a lone node
+/// without groups asks none.
+final class Lookout {
+    private static final Logger LOG = LoggerFactory.getLogger(Lookout.class);
+    private static final String OFFSETS_TOPIC = "__consumer_offsets";
+    private static final long PATIENCE_MS = 5_000;
+
+    private record Answers(Fares groups, List<DiskRoom> disks) {
+        static final Answers NONE = new Answers(Fares.UNKNOWN, List.of());
+    }
+
+    private final NodeSettings settings;
+    private final Cluster cluster;
+    private final GroupSurvey survey;
+    private final List<String> directories;
+    private CompletableFuture<Answers> asked = CompletableFuture.completedFuture(Answers.NONE);
+
+    Lookout(NodeSettings settings, Cluster cluster) {
+        this.settings = settings;
+        this.cluster = cluster;
+        this.survey = new GroupSurvey(cluster);
+        var all = new LinkedHashSet<>(settings.isBroker() ? settings.logDirs() : List.of());
+        all.add(settings.metadataLogDir());
+        this.directories = List.copyOf(all);
+    }
+
+    Observation look(long atMs, Vitals.Glance glance) {
+        ClusterImage image = settings.isBroker() ? glance.image() : null;
+        Answers answers = image == null ? Answers.NONE : ask(image);
+        var disks = new ArrayList<>(ownDisks());
+        disks.addAll(answers.disks);
+        return new Observation(atMs, image == null ? Speaker.NOBODY : Speaker.of(image),
+                image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds());
+    }
+
+    private Answers ask(ClusterImage image) {
+        var brokers = new ArrayList<Integer>();
+        for (var each : image.brokers()) if (!each.getValue().fenced()) brokers.add(each.getKey());
+        var offsets = image.topic(OFFSETS_TOPIC);
+        if (offsets == null && brokers.size() <= 1) return new Answers(Fares.NONE, List.of());
+        if (!asked.isDone()) return Answers.NONE;
+        asked = CompletableFuture.supplyAsync(() -> {
+            Fares groups = offsets == null ? Fares.NONE : survey.look(brokers);
+            // Groups whose coordinator is away are in nobody's list.
+            boolean isWhole = groups.isWhole();
+            for (int i = 0; offsets != null && i < offsets.partitionCount(); i++) {
+                isWhole &= offsets.partition(i).hasLeader();
+            }
+            return new Answers(new Fares(groups.all(), isWhole), disksOf(brokers));
+        }, task -> Thread.ofVirtual().name("lookout").start(task)).exceptionally(fault -> {
+            LOG.debug("The groups are not known", fault);
+            return Answers.NONE;
+        });
+        return asked.copy().completeOnTimeout(Answers.NONE, PATIENCE_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    /// Directories that share a disk count once.
+    private List<DiskRoom> ownDisks() {
+        var disks = new ArrayList<DiskRoom>();
+        var seen = new HashSet<FileStore>();
+        for (String each : directories) {
+            try {
+                Path path = Path.of(each).toAbsolutePath();
+                FileStore store = Files.getFileStore(path);
+                if (!seen.add(store) || store.getTotalSpace() <= 0) continue;
+                disks.add(new DiskRoom(settings.nodeId(), path.toString(), store.getUsableSpace(),
+                        store.getTotalSpace()));
+            } catch (IOException e) {
+                LOG.debug("The room in {} is not known", each, e);
+            }
+        }
+        return disks;
+    }
+
+    private List<DiskRoom> disksOf(List<Integer> brokers) {
+        var disks = new ArrayList<DiskRoom>();
+        for (int broker : brokers) {
+            if (broker == settings.nodeId()) continue;
+            try {
+                Admin admin = cluster.admin();
+                var answer = (DescribeLogDirsResponse) admin.links().await(admin.links()
+                        .ask(admin.links().broker(broker), DescribeLogDirsRequest.DEFAULT.withTopics(List.of())));
+                for (DescribeLogDirsResponse.LogDir each : answer.results()) {
+                    if (each.totalBytes() <= 0) continue;
+                    disks.add(new DiskRoom(broker, each.logDir(), each.usableBytes(), each.totalBytes()));
+                }
+            } catch (Refused | Unreachable e) {
+                LOG.debug("The disks of broker {} are not known", broker, e);
+            }
+        }
+        return disks;
+    }
+
+    /// A replica that is being added is not missed.
+    private static MissingReplicas missing(ClusterImage image) {
+        int partitions = 0;
+        int leaderless = 0;
+        var nodes = new TreeSet<Integer>();
+        for (var entry : image.topics()) {
+            for (int i = 0; i < entry.getValue().partitionCount(); i++) {
+                PartitionImage each = entry.getValue().partition(i);
+                if (each.hasLeader() && each.isr().size() == each.replicas().size()) continue;
+                Ids lacking = each.replicas().without(each.adding()).without(each.hasLeader() ? each.isr() : Ids.NONE);
+                if (lacking.isEmpty()) continue;
+                partitions++;
+                if (!each.hasLeader()) leaderless++;
+                nodes.addAll(lacking.toList());
+            }
+        }
+        return new MissingReplicas(partitions, leaderless, nodes);
+    }
+}

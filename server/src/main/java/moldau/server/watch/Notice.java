@@ -1,0 +1,34 @@
+package moldau.server.watch;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import moldau.console.api.Warning;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// That a warning has begun, or is over.
+record Notice(Warning warning, boolean isEnd, long atMs) {
+    String text() {
+        return isEnd ? "Over: " + warning.title() + "." : warning.title() + ". " + warning.detail();
+    }
+
+    /// As it is sent. Chats show `text`, and pass over the rest.
+    byte[] json(String cluster, int sender) {
+        var bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), bytes)) {
+            json.writeStartObject();
+            json.writeStringProperty("text", text());
+            json.writeStringProperty("event", isEnd ? "end" : "begin");
+            json.writeStringProperty("id", warning.id());
+            json.writeStringProperty("rule", warning.rule());
+            json.writeStringProperty("subject", warning.subject());
+            json.writeStringProperty("cluster", cluster);
+            json.writeNumberProperty("node", sender);
+            json.writeStringProperty("since", Instant.ofEpochSecond(warning.sinceMs() / 1_000).toString());
+            json.writeStringProperty("at", Instant.ofEpochSecond(atMs / 1_000).toString());
+            json.writeEndObject();
+        }
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,130 @@
+package moldau.server.watch;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Refused;
+import moldau.console.api.Cluster;
+import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes notices to one receiver, in their order, and tries again for as long as that is away. Nobody waits for it.
+final class NoticePost implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NoticePost.class);
+    /// Past it the oldest are dropped.
+    private static final int WAITING_MAX = 1_000;
+    private static final int PATIENCE_MS = 10_000;
+    private static final long PAUSE_FIRST_MS = 500;
+    private static final long PAUSE_MAX_MS = 60_000;
+
+    private interface Receiver {
+        /// Returns when there is no sense in sending it again.
+        void take(Letter letter) throws IOException, InterruptedException, ExecutionException;
+    }
+
+    private record Letter(String id, byte[] json) {}
+
+    private final String name;
+    private final Receiver receiver;
+    private final BlockingQueue<Letter> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    private NoticePost(String name, Receiver receiver) {
+        this.name = name;
+        this.receiver = receiver;
+        this.thread = Thread.ofVirtual().name("warnings").start(this::deliver);
+    }
+
+    /// Only its host is ever logged: the rest may be a secret.
+    static NoticePost to(URI url) {
+        return new NoticePost(url.getHost(), letter -> post(url, letter));
+    }
+
+    static NoticePost to(Cluster cluster, String topic) {
+        return new NoticePost("topic " + topic, letter -> write(cluster, topic, letter));
+    }
+
+    private static void post(URI url, Letter letter) throws IOException {
+        var http = (HttpURLConnection) url.toURL().openConnection();
+        try {
+            http.setConnectTimeout(PATIENCE_MS);
+            http.setReadTimeout(PATIENCE_MS);
+            http.setInstanceFollowRedirects(false);
+            http.setRequestProperty("Content-Type", "application/json");
+            if (url.getUserInfo() != null) {
+                http.setRequestProperty("Authorization", "Basic "
+                        + Base64.getEncoder().encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+            }
+            http.setDoOutput(true);
+            try (var out = http.getOutputStream()) {
+                out.write(letter.json);
+            }
+            int status = http.getResponseCode();
+            if (status >= 500 || status == 408 || status == 429) throw new IOException("it answers " + status);
+            if (status / 100 != 2) LOG.warn("{} refuses a warning with {}: is the address right?", url.getHost(),
+                    status);
+        } finally {
+            http.disconnect();
+        }
+    }
+
+    private static void write(Cluster cluster, String topic, Letter letter)
+            throws InterruptedException, ExecutionException {
+        try {
+            if (!cluster.producer().knows(topic)) {
+                cluster.admin().createTopic(new Admin.NewTopic(topic, 1, (short) -1, Map.of()), false);
+            }
+        } catch (Refused e) {
+            if (e.code() != Errors.TOPIC_ALREADY_EXISTS) LOG.debug("The topic {} was not made", topic, e);
+        }
+        cluster.producer().send(Event.of(topic, letter.id.getBytes(StandardCharsets.UTF_8), letter.json)).get();
+    }
+
+    void send(String id, byte[] json) {
+        while (!waiting.offer(new Letter(id, json))) {
+            if (waiting.poll() != null) LOG.warn("A warning for {} is dropped: {} others wait", name, WAITING_MAX);
+        }
+    }
+
+    private void deliver() {
+        try {
+            while (!isClosed) {
+                Letter letter = waiting.take();
+                for (long pauseMs = PAUSE_FIRST_MS; !isClosed && !isTaken(letter, pauseMs == PAUSE_FIRST_MS);
+                        pauseMs = Math.min(PAUSE_MAX_MS, 2 * pauseMs)) {
+                    Thread.sleep(Duration.ofMillis(pauseMs));
+                }
+            }
+        } catch (InterruptedException _) {
+            // The node stops.
+        }
+    }
+
+    private boolean isTaken(Letter letter, boolean isFirstTry) throws InterruptedException {
+        try {
+            receiver.take(letter);
+            return true;
+        } catch (IOException | ExecutionException | RuntimeException e) {
+            if (isFirstTry && !isClosed) LOG.warn("A warning did not reach {}, and is tried again: {}", name,
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,21 @@
+package moldau.server.watch;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import moldau.console.api.GroupSurvey;
+
+/// What one look of a node found, as far as rules ask for it.
+///
+/// @param speaker see [Speaker]
+/// @param replicas null if they are not known
+/// @param disks of this node, and of those other brokers that answered
+/// @param certificateSeconds until that of each listener of this node ends
+record Observation(long atMs, int speaker, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
+        Map<String, Long> certificateSeconds) {
+    /// @param partitions that miss a replica, those without a leader too
+    /// @param nodes where they miss it
+    record MissingReplicas(int partitions, int leaderless, SortedSet<Integer> nodes) {}
+
+    record DiskRoom(int node, String directory, long freeBytes, long totalBytes) {}
+}

@@ -1,0 +1,34 @@
+package moldau.server.watch;
+
+import java.util.Locale;
+
+/// What a node warns of, the gravest first. [Findings] has the conditions.
+enum WarningRule {
+    DISK_FILLS(0),
+    RETENTION_OVERTAKES(60_000),
+    REPLICAS_MISSING(60_000),
+    CERTIFICATE_ENDS(0),
+    GROUP_FALLS_BEHIND(60_000);
+
+    private final long holdMs;
+
+    WarningRule(long holdMs) {
+        this.holdMs = holdMs;
+    }
+
+    /// For how long its condition holds before a warning begins. A restart of a broker or a reader takes less.
+    long holdMs() {
+        return holdMs;
+    }
+
+    /// As settings, metrics and messages name it: `disk-fills`.
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// Null if there is none.
+    static WarningRule of(String word) {
+        for (WarningRule each : values()) if (each.word().equals(word)) return each;
+        return null;
+    }
+}

@@ -1,0 +1,52 @@
+package moldau.server.watch;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.console.api.Warning;
+
+/// The warnings that are open, so that a node which starts again neither begins them twice nor forgets to end them.
+/// There is no file while there are none.
+///
+/// ```text
+///   rule node since subject title      a line for each; the last two as in a web address
+/// ```
+record WarningsFile(Path directory) {
+    static final String NAME = "moldau.warnings";
+    private static final int BYTES_MAX = 4 << 20;
+
+    /// What is damaged is left out: such a warning begins anew.
+    List<Warning> read() {
+        var open = new ArrayList<Warning>();
+        try (var in = Files.newInputStream(directory.resolve(NAME))) {
+            for (String line : new String(in.readNBytes(BYTES_MAX), StandardCharsets.UTF_8).lines().toList()) {
+                String[] words = line.split(" ", -1);
+                if (words.length != 5 || WarningRule.of(words[0]) == null) continue;
+                open.add(new Warning(words[0], URLDecoder.decode(words[3], StandardCharsets.UTF_8),
+                        Integer.parseInt(words[1]), URLDecoder.decode(words[4], StandardCharsets.UTF_8), "",
+                        Long.parseLong(words[2])));
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            // Mostly there is none.
+        }
+        return open;
+    }
+
+    void write(List<Warning> open) throws IOException {
+        if (open.isEmpty()) {
+            Files.deleteIfExists(directory.resolve(NAME));
+            return;
+        }
+        Path next = directory.resolve(NAME + ".new");
+        Files.write(next, open.stream().map(each -> each.rule() + " " + each.node() + " " + each.sinceMs() + " "
+                + URLEncoder.encode(each.subject(), StandardCharsets.UTF_8) + " "
+                + URLEncoder.encode(each.title(), StandardCharsets.UTF_8)).toList());
+        Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    }
+}
