@@ -39,7 +39,8 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
     private static URI address(String text) {
         try {
             URI url = URI.create(text);
-            if (url.getHost() != null && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) return url;
+            boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            if (isWeb && url.getHost() != null) return url;
         } catch (IllegalArgumentException _) {
             // Its words would show the secret.
         }

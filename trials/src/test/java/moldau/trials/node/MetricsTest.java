@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -177,17 +175,14 @@ class MetricsTest {
     }
 
     @Test
-    void theManualListsEachMetricAndItsAlertsNameNoOther() throws Exception {
+    void theManualListsEachMetricThatIsTold() throws Exception {
         String manual = Files.readString(Path.of("../docs/monitoring.md"));
-        int list = manual.indexOf("## Metrics");
 
         Stream<String> told = Scrape.of(pages).text().lines().filter(line -> line.startsWith("# TYPE "))
-                .map(line -> line.split(" ")[2]).filter(name -> name.matches("(kafka|jvm|process)_.*"));
-        Stream<String> alerted = Pattern.compile("(kafka|process)_\\w+").matcher(manual.substring(0, list)).results()
-                .map(MatchResult::group);
+                .map(line -> line.split(" ")[2])
+                .filter(name -> name.matches("(kafka(?!_client_)|moldau|jvm|process)_.*"));
 
-        assertEquals(List.of(),
-                Stream.concat(told, alerted).filter(name -> manual.indexOf("`" + name + "`", list) < 0).toList());
+        assertEquals(List.of(), told.filter(name -> !manual.contains("| `" + name + "` |")).toList());
     }
 
     @Test

@@ -1,0 +1,131 @@
+package moldau.trials.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The boards for Grafana, of which the JSON files in `docs/monitoring` are made. In a query `{}` stands for the
+/// chosen cluster, with whatever else is in the braces.
+final class GrafanaBoards {
+    private static final String TRAFFIC = "kafka_server_brokertopicmetrics_";
+    private static final String REQUESTS = "kafka_network_requestmetrics_";
+    private static final String CONTROLLER = "kafka_controller_kafkacontroller_";
+    private static final String TOPIC = "topic=~\"$topic\"";
+    private static final String GROUP = "consumergroup=~\"$group\"," + TOPIC;
+    private static final String SOURCE = "\"datasource\": {\"type\": \"prometheus\", \"uid\": \"${datasource}\"}";
+
+    /// @param legend null for a single figure
+    record Panel(String title, String unit, String legend, String query) {
+        Panel {
+            query = query.replace("{", "{job=\"$job\",").replace(",}", "}");
+        }
+    }
+
+    /// What can be chosen on a board: the values of a label.
+    record Choice(String name, String metric, String label) {}
+
+    record Board(String name, String title, List<Choice> choices, List<Panel> panels) {}
+
+    private static final Choice JOB = new Choice("job", "kafka_server_raftmetrics_current_epoch", "job");
+
+    static final List<Board> ALL = List.of(
+            new Board("cluster", "Moldau: cluster", List.of(JOB), List.of(
+                    figure("Brokers", "max(kafka_brokers{})"),
+                    figure("Active controllers", "sum(" + CONTROLLER + "activecontrollercount{})"),
+                    figure("Topics", "max(" + CONTROLLER + "globaltopiccount{})"),
+                    figure("Partitions without a leader", "max(" + CONTROLLER + "offlinepartitionscount{})"),
+                    figure("Partitions that miss a copy", "sum(kafka_topic_partition_under_replicated_partition{})"),
+                    figure("Warnings", "sum(moldau_warnings_open{})"),
+                    by("instance", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic=\"\"}")),
+                    by("instance", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic=\"\"}")),
+                    by("instance", "A write takes, 99 of 100", "ms",
+                            REQUESTS + "totaltimems{request=\"Produce\",quantile=\"0.99\"}"),
+                    by("request", "Requests", "reqps", rate(REQUESTS + "requests_total{}")),
+                    by("instance", "Partitions led", "short", "kafka_server_replicamanager_leadercount{}"),
+                    by("rule", "Warnings", "short", "moldau_warnings_open{}"),
+                    new Panel("Disk in use", "percentunit", "{{instance}} {{directory}}",
+                            "1 - moldau_disk_free_bytes{} / moldau_disk_total_bytes{}"),
+                    by("instance", "Loops idle", "percentunit",
+                            "kafka_network_socketserver_networkprocessoravgidlepercent{}"),
+                    by("instance", "Connections", "short", "kafka_server_socket_server_metrics_connection_count{}"),
+                    by("instance", "Cores", "short", rate("process_cpu_seconds_total{}")),
+                    by("instance", "Heap in use", "bytes", "jvm_memory_used_bytes{area=\"heap\"}"),
+                    by("instance", "Replicas that fell out of sync", "ops",
+                            rate("kafka_server_replicamanager_isrshrinks_total{}")))),
+            new Board("topics-and-groups", "Moldau: topics and groups", List.of(JOB,
+                    new Choice("topic", "kafka_topic_partitions", "topic"),
+                    new Choice("group", "kafka_consumergroup_members", "consumergroup")), List.of(
+                    by("topic", "Records written", "rps",
+                            rate(TRAFFIC + "messagesin_total{topic!=\"\"," + TOPIC + "}")),
+                    by("topic", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic!=\"\"," + TOPIC + "}")),
+                    by("topic", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic!=\"\"," + TOPIC + "}")),
+                    by("topic", "Size of all copies", "bytes", "kafka_log_log_size{" + TOPIC + "}"),
+                    new Panel("Behind, by time", "s", "{{consumergroup}}",
+                            "max by (consumergroup) (kafka_consumergroup_lag_seconds{" + GROUP + "})"),
+                    by("consumergroup", "Behind, by records", "short", "kafka_consumergroup_lag{" + GROUP + "}"),
+                    by("consumergroup", "Records read", "rps",
+                            "clamp_min(deriv(kafka_consumergroup_current_offset{" + GROUP + "}[$__rate_interval]), 0)"),
+                    new Panel("Until retention overtakes", "s", "{{consumergroup}}",
+                            "min by (consumergroup) (kafka_consumergroup_retention_left_seconds{" + GROUP + "})"),
+                    by("consumergroup", "Members", "short",
+                            "kafka_consumergroup_members{consumergroup=~\"$group\"}"))));
+
+    private GrafanaBoards() {}
+
+    private static Panel figure(String title, String query) {
+        return new Panel(title, "short", null, query);
+    }
+
+    private static Panel by(String label, String title, String unit, String query) {
+        return new Panel(title, unit, "{{" + label + "}}", "sum by (" + label + ") (" + query + ")");
+    }
+
+    private static String rate(String counter) {
+        return "rate(" + counter + "[$__rate_interval])";
+    }
+
+    static String json(Board board) {
+        var choices = new ArrayList<>(List.of(
+                "{\"name\": \"datasource\", \"type\": \"datasource\", \"query\": \"prometheus\"}"));
+        for (Choice each : board.choices) {
+            String query = "label_values(" + each.metric + (each == JOB ? "" : "{job=\"$job\"}") + ", " + each.label
+                    + ")";
+            choices.add("{\"name\": \"%s\", \"type\": \"query\", %s, \"refresh\": 2, \"sort\": 1,%s\n \"query\": %s}"
+                    .formatted(each.name, SOURCE,
+                            each == JOB ? "" : " \"multi\": true, \"includeAll\": true, \"allValue\": \".*\",",
+                            quoted(query)));
+        }
+        var panels = new ArrayList<String>();
+        int x = 0;
+        int y = 0;
+        for (Panel each : board.panels) {
+            boolean isFigure = each.legend == null;
+            int width = isFigure ? 4 : 8;
+            int height = isFigure ? 4 : 8;
+            panels.add("""
+                    {"id": %d, "type": "%s", "title": %s, "gridPos": {"x": %d, "y": %d, "w": %d, "h": %d},
+                     %s,
+                     "fieldConfig": {"defaults": {"unit": "%s", "min": 0, "color": {"mode": "%s"}}, "overrides": []},
+                     "targets": [{"refId": "A", "instant": %b, "legendFormat": %s,
+                       "expr": %s}]}""".formatted(panels.size() + 1, isFigure ? "stat" : "timeseries", quoted(each.title),
+                    x, y, width, height, SOURCE, each.unit, isFigure ? "fixed" : "palette-classic", isFigure,
+                    quoted(isFigure ? "" : each.legend), quoted(each.query)));
+            x = (x + width) % 24;
+            if (x == 0) y += height;
+        }
+        return """
+                {
+                  "uid": "moldau-%s", "title": %s, "tags": ["moldau"], "schemaVersion": 39,
+                  "time": {"from": "now-3h", "to": "now"}, "refresh": "30s", "graphTooltip": 1,
+                  "templating": {"list": [
+                %s  ]},
+                  "panels": [
+                %s  ]
+                }
+                """.formatted(board.name, quoted(board.title), String.join(",\n", choices).indent(4),
+                String.join(",\n", panels).indent(4));
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\"", "\\\"") + '"';
+    }
+}
