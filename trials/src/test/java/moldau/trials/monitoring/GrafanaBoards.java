@@ -27,47 +27,51 @@ final class GrafanaBoards {
 
     private static final Choice JOB = new Choice("job", "kafka_server_raftmetrics_current_epoch", "job");
 
+    private static final List<Panel> CLUSTER = List.of(
+            figure("Brokers", "max(kafka_brokers{})"),
+            figure("Active controllers", "sum(" + CONTROLLER + "activecontrollercount{})"),
+            figure("Topics", "max(" + CONTROLLER + "globaltopiccount{})"),
+            figure("Partitions without a leader", "max(" + CONTROLLER + "offlinepartitionscount{})"),
+            figure("Partitions that miss a copy", "sum(kafka_topic_partition_under_replicated_partition{})"),
+            figure("Warnings", "sum(moldau_warnings_open{})"),
+            by("instance", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic=\"\"}")),
+            by("instance", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic=\"\"}")),
+            by("instance", "A write takes, 99 of 100", "ms",
+                    REQUESTS + "totaltimems{request=\"Produce\",quantile=\"0.99\"}"),
+            by("request", "Requests", "reqps", rate(REQUESTS + "requests_total{}")),
+            by("instance", "Partitions led", "short", "kafka_server_replicamanager_leadercount{}"),
+            by("rule", "Warnings", "short", "moldau_warnings_open{}"),
+            new Panel("Disk in use", "percentunit", "{{instance}} {{directory}}",
+                    "1 - moldau_disk_free_bytes{} / moldau_disk_total_bytes{}"),
+            by("instance", "Loops idle", "percentunit",
+                    "kafka_network_socketserver_networkprocessoravgidlepercent{}"),
+            by("instance", "Connections", "short", "kafka_server_socket_server_metrics_connection_count{}"),
+            by("instance", "Cores", "short", rate("process_cpu_seconds_total{}")),
+            by("instance", "Heap in use", "bytes", "jvm_memory_used_bytes{area=\"heap\"}"),
+            by("instance", "Replicas that fell out of sync", "ops",
+                    rate("kafka_server_replicamanager_isrshrinks_total{}")));
+
+    private static final List<Panel> TOPICS = List.of(
+            by("topic", "Records written", "rps",
+                    rate(TRAFFIC + "messagesin_total{topic!=\"\"," + TOPIC + "}")),
+            by("topic", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic!=\"\"," + TOPIC + "}")),
+            by("topic", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic!=\"\"," + TOPIC + "}")),
+            by("topic", "Size of all copies", "bytes", "kafka_log_log_size{" + TOPIC + "}"),
+            new Panel("Behind, by time", "s", "{{consumergroup}}",
+                    "max by (consumergroup) (kafka_consumergroup_lag_seconds{" + GROUP + "})"),
+            by("consumergroup", "Behind, by records", "short", "kafka_consumergroup_lag{" + GROUP + "}"),
+            by("consumergroup", "Records read", "rps",
+                    "clamp_min(deriv(kafka_consumergroup_current_offset{" + GROUP + "}[$__rate_interval]), 0)"),
+            new Panel("Until retention overtakes", "s", "{{consumergroup}}",
+                    "min by (consumergroup) (kafka_consumergroup_retention_left_seconds{" + GROUP + "})"),
+            by("consumergroup", "Members", "short",
+                    "kafka_consumergroup_members{consumergroup=~\"$group\"}"));
+
     static final List<Board> ALL = List.of(
-            new Board("cluster", "Moldau: cluster", List.of(JOB), List.of(
-                    figure("Brokers", "max(kafka_brokers{})"),
-                    figure("Active controllers", "sum(" + CONTROLLER + "activecontrollercount{})"),
-                    figure("Topics", "max(" + CONTROLLER + "globaltopiccount{})"),
-                    figure("Partitions without a leader", "max(" + CONTROLLER + "offlinepartitionscount{})"),
-                    figure("Partitions that miss a copy", "sum(kafka_topic_partition_under_replicated_partition{})"),
-                    figure("Warnings", "sum(moldau_warnings_open{})"),
-                    by("instance", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic=\"\"}")),
-                    by("instance", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic=\"\"}")),
-                    by("instance", "A write takes, 99 of 100", "ms",
-                            REQUESTS + "totaltimems{request=\"Produce\",quantile=\"0.99\"}"),
-                    by("request", "Requests", "reqps", rate(REQUESTS + "requests_total{}")),
-                    by("instance", "Partitions led", "short", "kafka_server_replicamanager_leadercount{}"),
-                    by("rule", "Warnings", "short", "moldau_warnings_open{}"),
-                    new Panel("Disk in use", "percentunit", "{{instance}} {{directory}}",
-                            "1 - moldau_disk_free_bytes{} / moldau_disk_total_bytes{}"),
-                    by("instance", "Loops idle", "percentunit",
-                            "kafka_network_socketserver_networkprocessoravgidlepercent{}"),
-                    by("instance", "Connections", "short", "kafka_server_socket_server_metrics_connection_count{}"),
-                    by("instance", "Cores", "short", rate("process_cpu_seconds_total{}")),
-                    by("instance", "Heap in use", "bytes", "jvm_memory_used_bytes{area=\"heap\"}"),
-                    by("instance", "Replicas that fell out of sync", "ops",
-                            rate("kafka_server_replicamanager_isrshrinks_total{}")))),
-            new Board("topics-and-groups", "Moldau: topics and groups", List.of(JOB,
-                    new Choice("topic", "kafka_topic_partitions", "topic"),
-                    new Choice("group", "kafka_consumergroup_members", "consumergroup")), List.of(
-                    by("topic", "Records written", "rps",
-                            rate(TRAFFIC + "messagesin_total{topic!=\"\"," + TOPIC + "}")),
-                    by("topic", "Written", "Bps", rate(TRAFFIC + "bytesin_total{topic!=\"\"," + TOPIC + "}")),
-                    by("topic", "Read", "Bps", rate(TRAFFIC + "bytesout_total{topic!=\"\"," + TOPIC + "}")),
-                    by("topic", "Size of all copies", "bytes", "kafka_log_log_size{" + TOPIC + "}"),
-                    new Panel("Behind, by time", "s", "{{consumergroup}}",
-                            "max by (consumergroup) (kafka_consumergroup_lag_seconds{" + GROUP + "})"),
-                    by("consumergroup", "Behind, by records", "short", "kafka_consumergroup_lag{" + GROUP + "}"),
-                    by("consumergroup", "Records read", "rps",
-                            "clamp_min(deriv(kafka_consumergroup_current_offset{" + GROUP + "}[$__rate_interval]), 0)"),
-                    new Panel("Until retention overtakes", "s", "{{consumergroup}}",
-                            "min by (consumergroup) (kafka_consumergroup_retention_left_seconds{" + GROUP + "})"),
-                    by("consumergroup", "Members", "short",
-                            "kafka_consumergroup_members{consumergroup=~\"$group\"}"))));
+            new Board("cluster", "Moldau: cluster", List.of(JOB), CLUSTER),
+            new Board("topics-and-groups", "Moldau: topics and groups",
+                    List.of(JOB, new Choice("topic", "kafka_topic_partitions", "topic"),
+                            new Choice("group", "kafka_consumergroup_members", "consumergroup")), TOPICS));
 
     private GrafanaBoards() {}
 
