@@ -17,12 +17,6 @@ final class FetchSession {
             reading.giveWay();
             nothing.run();
         }
-
-        /// Its session is closed. The answer to that stands behind this one, and a consumer that closes waits for it.
-        void giveUp() {
-            reading.abandon();
-            nothing.run();
-        }
     }
 
     final int id;

@@ -44,8 +44,7 @@ final class FetchSessions {
     /// @param size how many partitions the request names
     Found find(int id, int epoch, boolean byId, boolean follower, int size, long nowMs) {
         if (epoch == FINAL_EPOCH) {
-            FetchSession closed = sessions.remove(id);
-            if (closed != null && closed.waiting != null) closed.waiting.giveUp();
+            if (id != 0) sessions.remove(id);
             return new Found.Sessionless();
         }
         if (epoch == INITIAL_EPOCH) {
