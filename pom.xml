@@ -30,6 +30,7 @@
     <module>streams-test</module>
     <module>console</module>
     <module>server</module>
+    <module>test</module>
     <module>demo</module>
     <module>cli</module>
     <module>trials</module>
@@ -57,6 +58,7 @@
     <kerby.version>2.1.2</kerby.version>
     <archunit.version>1.5.0</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <spring-kafka.version>4.2.0</spring-kafka.version>
     <kafka.version>4.4.0</kafka.version>
 
     <!-- A module whose tests have a class Fuzzing names it and skips no more. -->
@@ -93,6 +95,7 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId><version>${project.version}</version></dependency>
 

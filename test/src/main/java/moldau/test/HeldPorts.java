@@ -1,0 +1,72 @@
+package moldau.test;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The ports that were chosen for a node. While it does not listen at one, a socket is bound there that refuses all who
+/// come: so the system gives it to nobody else, in any process.
+final class HeldPorts {
+    private final Map<Integer, String> hosts = new HashMap<>();
+    private final Map<Integer, SocketChannel> held = new HashMap<>();
+
+    /// @param host empty for all of this machine
+    /// @return a free port
+    synchronized int take(String host) {
+        try {
+            int port = hold(host, 0);
+            hosts.put(port, host);
+            return port;
+        } catch (UnresolvedAddressException e) {
+            throw new IllegalArgumentException("the host of a listener is not known here: " + host, e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no port can be had at '" + host + "': " + e.getMessage(), e);
+        }
+    }
+
+    /// The node is about to listen there.
+    synchronized void handOver(int port) {
+        SocketChannel socket = held.remove(port);
+        if (socket == null) return;
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // If the port is still bound, listening will say so.
+        }
+    }
+
+    /// The node listens no more.
+    synchronized void takeBack() {
+        hosts.forEach((port, host) -> {
+            try {
+                if (!held.containsKey(port)) hold(host, port);
+            } catch (IOException _) {
+                // If somebody else was quicker, a restart will say so.
+            }
+        });
+    }
+
+    synchronized void close() {
+        hosts.keySet().forEach(this::handOver);
+        hosts.clear();
+    }
+
+    private int hold(String host, int port) throws IOException {
+        SocketChannel socket = SocketChannel.open();
+        try {
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            socket.bind(host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port));
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+        int bound = socket.socket().getLocalPort();
+        held.put(bound, socket);
+        return bound;
+    }
+}

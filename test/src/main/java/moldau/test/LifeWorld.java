@@ -1,0 +1,129 @@
+package moldau.test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import moldau.base.Disk;
+import moldau.base.Endpoint;
+import moldau.base.LogDir;
+import moldau.base.Loop;
+import moldau.base.Network;
+import moldau.base.Work;
+import moldau.base.os.OsWorld;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The machine of a node in a test, for one life. Closing it does what the end of a process would: nothing runs any
+/// more, and files, locks and sockets are given back, whether the node was asked or not.
+final class LifeWorld extends OsWorld {
+    private static final Logger LOG = LoggerFactory.getLogger(LifeWorld.class);
+    private static final int WORKERS = 4;
+    private static final Duration LAST_JOB_MAX = Duration.ofSeconds(10);
+
+    private final LifeClock clock;
+    private final HeldPorts ports;
+    private final Map<LogDir, MemoryDisk> memory;
+    private final Consumer<Throwable> failures;
+    private final Map<LogDir, FolderDisk> folders = new ConcurrentHashMap<>();
+    private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
+    private volatile boolean isOver;
+
+    private LifeWorld(Options options, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
+            Consumer<Throwable> failures) {
+        super(options, clock);
+        this.clock = clock;
+        this.ports = ports;
+        this.memory = memory;
+        this.failures = failures;
+        clock.controllerIs(loops().controller());
+    }
+
+    /// @param memory the disks, which outlast a life; null for real folders
+    /// @param failures hears of what would halt a process of the node's own
+    static LifeWorld of(String name, int loops, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
+            Consumer<Throwable> failures) {
+        Options options = Options.standard().withName(name).withLoops(loops).withWorkers(WORKERS)
+                .withBugs((where, what) -> {
+                    LOG.error("A task on {} failed", where, what);
+                    failures.accept(what);
+                });
+        return new LifeWorld(options, clock, ports, memory, failures);
+    }
+
+    void failed(Throwable why) {
+        failures.accept(why);
+    }
+
+    @Override
+    public LifeClock clock() {
+        return clock;
+    }
+
+    @Override
+    public Disk disk(LogDir dir) {
+        if (memory != null) return memory.computeIfAbsent(dir, _ -> new MemoryDisk(dir, clock::wallMs));
+        return folders.computeIfAbsent(dir, _ -> new FolderDisk(super.disk(dir)));
+    }
+
+    @Override
+    public Network network() {
+        return new AtHeldPorts(super.network(), ports);
+    }
+
+    /// Jobs that wait when the life ends are left undone: the next life may have their files by then.
+    @Override
+    public Work work() {
+        Work pool = super.work();
+        return (lane, job, answerOn, done) -> pool.run(lane, () -> {
+            if (workers.add(Thread.currentThread())) workers.removeIf(each -> !each.isAlive());
+            if (!isOver) job.run();
+        }, answerOn, failure -> {
+            if (!isOver) done.done(failure);
+        });
+    }
+
+    @Override
+    public void close() {
+        isOver = true;
+        super.close();
+        try {
+            for (Thread each : workers) each.join(LAST_JOB_MAX);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        folders.values().forEach(FolderDisk::abandon);
+        ports.takeBack();
+    }
+
+    /// A port is let go only in the moment in which it is listened at.
+    private record AtHeldPorts(Network real, HeldPorts ports) implements Network {
+        @Override
+        public Listener listen(Endpoint at, Loop[] loops, Accept accept) {
+            return listen(at, loops, SocketBuffers.SYSTEM, accept);
+        }
+
+        @Override
+        public Listener listen(Endpoint at, Loop[] loops, SocketBuffers buffers, Accept accept) {
+            ports.handOver(at.port());
+            return real.listen(at, loops, buffers, accept);
+        }
+
+        @Override
+        public Network receiving(int bytes) {
+            return new AtHeldPorts(real.receiving(bytes), ports);
+        }
+
+        @Override
+        public List<String> addresses(String host) {
+            return real.addresses(host);
+        }
+
+        @Override
+        public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
+            return real.connect(to, loop, events);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package moldau.test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import moldau.broker.coordinator.CoordinatorTopics;
+
+/// Nodes for a test that are one cluster: [Moldau.Builder#startCluster] starts it. It serves while more than half of
+/// them run. Topics have up to three replicas.
+public final class MoldauCluster implements AutoCloseable {
+    private final List<Moldau> nodes = new ArrayList<>();
+    private final NodeClock clock = new NodeClock(this::lives);
+    private final String id = ClusterPlan.newClusterId();
+
+    private MoldauCluster() {}
+
+    static MoldauCluster start(ClusterPlan plan, Map<String, Integer> topics) {
+        var cluster = new MoldauCluster();
+        for (ClusterPlan.Member each : plan.members()) {
+            cluster.nodes.add(new Moldau(cluster, each.settings(), each.ports(), plan.isInMemory()));
+        }
+        try {
+            cluster.begin(topics);
+            return cluster;
+        } catch (RuntimeException | Error e) {
+            cluster.closeAll().forEach(e::addSuppressed);
+            throw e;
+        }
+    }
+
+    private void begin(Map<String, Integer> topics) {
+        for (Moldau each : nodes) each.launch();
+        NodeLife first = lives().getFirst();
+        if (nodes.size() > 1) first.hastenElection();
+        awaitReady();
+        // Else the first consumer of each test would be told to come again, and wait a tenth of a second.
+        first.createOffsetsTopic();
+        awaitTopic(CoordinatorTopics.OFFSETS);
+        topics.forEach((name, partitions) -> {
+            if (!first.shows(image -> image.topic(name) != null)) createTopic(name, partitions, Map.of());
+        });
+    }
+
+    /// In the order of their ids.
+    public List<Moldau> nodes() {
+        return Collections.unmodifiableList(nodes);
+    }
+
+    /// The node with that `node.id`, as clients name a leader.
+    public Moldau node(int id) {
+        return nodes.stream().filter(each -> each.id() == id).findFirst().orElseThrow(() ->
+                new IllegalArgumentException("there is no node " + id + ", only " + nodes));
+    }
+
+    /// The addresses of all nodes, by commas.
+    public String bootstrapServers() {
+        return nodes.stream().map(Moldau::bootstrapServers).collect(Collectors.joining(","));
+    }
+
+    /// The one clock of all nodes.
+    public NodeClock clock() {
+        return clock;
+    }
+
+    /// Makes a topic, and waits until all nodes that run serve it.
+    ///
+    /// @throws IllegalArgumentException if the cluster refuses it
+    public MoldauCluster createTopic(String name, int partitions) {
+        return createTopic(name, partitions, Map.of());
+    }
+
+    /// @param topicSettings such as `min.insync.replicas`
+    public MoldauCluster createTopic(String name, int partitions, Map<String, String> topicSettings) {
+        List<NodeLife> running = lives();
+        if (!isQuorum(running)) {
+            throw new IllegalStateException("no topic can be made while " + (nodes.size() - running.size()) + " of "
+                    + nodes.size() + " nodes are down: restart() first");
+        }
+        running.getFirst().createTopic(name, partitions, topicSettings);
+        awaitTopic(name);
+        return this;
+    }
+
+    /// Closes all nodes.
+    ///
+    /// @throws IllegalStateException if something went wrong inside of one meanwhile
+    @Override
+    public void close() {
+        List<RuntimeException> failures = closeAll();
+        if (failures.isEmpty()) return;
+        failures.stream().skip(1).forEach(failures.getFirst()::addSuppressed);
+        throw failures.getFirst();
+    }
+
+    private List<RuntimeException> closeAll() {
+        // The last would wait for a quorum to hand over to.
+        if (nodes.size() > 1) nodes.forEach(Moldau::kill);
+        var failures = new ArrayList<RuntimeException>();
+        for (Moldau each : nodes) {
+            try {
+                each.close();
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
+        }
+        return failures;
+    }
+
+    /// What empty directories are formatted with.
+    String id() {
+        return id;
+    }
+
+    /// Until all that run serve and know of each other, if they can.
+    void awaitReady() {
+        List<NodeLife> running = lives();
+        if (!isQuorum(running)) return;
+        for (NodeLife each : running) each.awaitReady(nodes.size() == 1);
+        for (NodeLife each : running) {
+            each.await("the other nodes", image -> running.stream().allMatch(other -> image.isActive(other.id())));
+        }
+    }
+
+    private void awaitTopic(String name) {
+        for (NodeLife each : lives()) each.await("topic " + name, image -> image.topic(name) != null);
+    }
+
+    private boolean isQuorum(List<NodeLife> running) {
+        return running.size() > nodes.size() / 2;
+    }
+
+    private List<NodeLife> lives() {
+        return nodes.stream().flatMap(each -> each.life().stream()).toList();
+    }
+}

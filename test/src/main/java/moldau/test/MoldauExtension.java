@@ -1,0 +1,70 @@
+package moldau.test;
+
+import java.util.Objects;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/// Gives JUnit's tests a node, as a parameter of type [Moldau], and closes it after them.
+///
+/// ```java
+///   @ExtendWith(MoldauExtension.class)
+///   class OrdersTest {
+///       @Test
+///       void ships(Moldau node) { ... }
+///   }
+/// ```
+///
+/// Each test has a node of its own, which its `@BeforeEach` and `@AfterEach` methods get too. If a `@BeforeAll` method
+/// or the constructor asks for one, the whole class shares that.
+public final class MoldauExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    private final ExtensionContext.Namespace namespace = ExtensionContext.Namespace.create(this);
+    private final Moldau.Builder builder;
+
+    /// For `@ExtendWith`: nodes as of [Moldau#start].
+    public MoldauExtension() {
+        this(Moldau.builder());
+    }
+
+    /// For a static field with `@RegisterExtension`: nodes as `builder` says.
+    public MoldauExtension(Moldau.Builder builder) {
+        this.builder = Objects.requireNonNull(builder, "builder");
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Moldau.class;
+    }
+
+    @Override
+    public Moldau resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        ExtensionContext.Store store = context.getStore(namespace);
+        // Tests that run side by side may come with the context of their class.
+        synchronized (context) {
+            Moldau node = store.get(Moldau.class, Moldau.class);
+            if (node == null) {
+                node = builder.start();
+                store.put(Moldau.class, node);
+            }
+            return node;
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        close(context);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        close(context);
+    }
+
+    /// A store gives what those around it have, but removes only its own.
+    private void close(ExtensionContext context) {
+        Moldau node = context.getStore(namespace).remove(Moldau.class, Moldau.class);
+        if (node != null) node.close();
+    }
+}

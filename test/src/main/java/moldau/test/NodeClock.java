@@ -1,0 +1,43 @@
+package moldau.test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The time of a node in a test. It runs as the machine's does, from wherever the test puts it; clients keep the
+/// machine's.
+///
+/// When it leaps ahead, all that would have fallen due meanwhile does so at once: retention and compaction, the ends of
+/// transactions, of members' sessions and of locks on records. Only the nodes do not miss each other.
+public final class NodeClock {
+    private final Supplier<List<NodeLife>> running;
+    private volatile long aheadMs;
+
+    NodeClock(Supplier<List<NodeLife>> running) {
+        this.running = running;
+    }
+
+    public Instant now() {
+        return Instant.ofEpochMilli(System.currentTimeMillis() + aheadMs);
+    }
+
+    /// Lets `time` pass. What fell due has begun when this returns; what it has to write or delete may take a moment.
+    public synchronized void advance(Duration time) {
+        if (time.isNegative()) throw new IllegalArgumentException("time passes forwards: set(...) goes back");
+        aheadMs = Math.addExact(aheadMs, time.toMillis());
+        for (NodeLife each : running.get()) each.leap(time);
+    }
+
+    /// Puts the clock to `time`. Forwards that is [#advance]; backwards only the date changes, and no deadline moves.
+    public synchronized void set(Instant time) {
+        if (time.isBefore(Instant.EPOCH)) throw new IllegalArgumentException("Kafka's time begins in 1970: " + time);
+        Duration step = Duration.between(now(), time);
+        if (step.isNegative()) aheadMs += step.toMillis();
+        else advance(step);
+    }
+
+    long aheadMs() {
+        return aheadMs;
+    }
+}

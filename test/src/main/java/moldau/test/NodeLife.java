@@ -1,0 +1,181 @@
+package moldau.test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import moldau.base.LogDir;
+import moldau.base.Loop;
+import moldau.base.settings.Setting;
+import moldau.broker.Node;
+import moldau.broker.api.TopicAutoCreation;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.QuorumSettings;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.Format;
+import moldau.state.cluster.Bootstrap;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Features;
+import moldau.wire.Errors;
+import moldau.wire.message.Api;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.Response;
+
+/// A node in a test from one start to its end, and the waiting for it on the test's thread.
+final class NodeLife {
+    /// For anything that a node is asked: a test should fail, not hang.
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration LOOK_AGAIN = Duration.ofNanos(500_000);
+    private static final Duration LEAP_AGAIN = Duration.ofMillis(20);
+
+    private final LifeWorld world;
+    private final Loop controller;
+    private final Node node;
+
+    /// Opens the directories, and goes on by itself.
+    NodeLife(LifeWorld world, NodeSettings settings, String clusterId, OrderedFaults faults) {
+        this.world = world;
+        this.controller = world.loops().controller();
+        formatIfEmpty(settings, clusterId);
+        this.node = Node.launch(world, settings, clusterId,
+                handlers -> new FaultyApis(new ShortPolls(handlers), faults, world.clock()));
+        node.broken().thenAccept(world::failed);
+    }
+
+    /// By itself a node does so only where it is the one voter.
+    private void formatIfEmpty(NodeSettings settings, String clusterId) {
+        var all = new Directories(world, settings.logDirs().stream().map(LogDir::new).toList(),
+                new LogDir(settings.metadataLogDir()));
+        if (!all.isUnformatted()) return;
+        new Format(world, new Format.Wish(clusterId, settings.nodeId(), true, Format.Quorum.None.FIXED,
+                Bootstrap.atFormat(Features.METADATA_LATEST), false)).run(all);
+    }
+
+    int id() {
+        return node.settings().nodeId();
+    }
+
+    /// Has this voter stand first, where all would wait out their timeouts.
+    void hastenElection() {
+        controller.insist(() -> world.clock().leapWithController(
+                time(QuorumSettings.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS).multipliedBy(2)));
+    }
+
+    /// @param isAlone no other node minds if time leaps here
+    void awaitReady(boolean isAlone) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!isDone(node.ready(), LEAP_AGAIN)) {
+            if (System.nanoTime() - deadline > 0) throw late("its start");
+            if (isAlone) controller.insist(this::outliveFormerSession);
+        }
+        outcome(node.ready(), "its start");
+    }
+
+    /// A controller takes no broker while the session of its former life lasts.
+    private void outliveFormerSession() {
+        if (node.brokerEpoch() >= 0 || node.image().broker(id()) == null) return;
+        world.clock().leapWithController(time(QuorumSettings.BROKER_SESSION_TIMEOUT_MS));
+    }
+
+    void createOffsetsTopic() {
+        controller.insist(() -> new TopicAutoCreation(node.activeController(), node.settings().settings(), controller)
+                .create(Set.of(CoordinatorTopics.OFFSETS)));
+    }
+
+    /// Asks the controller as the node itself, so that no listener, rule or ordered fault stands in the way.
+    void createTopic(String name, int partitions, Map<String, String> settings) {
+        int replicas = node.settings().settings().get(BrokerSettings.DEFAULT_REPLICATION_FACTOR);
+        var topic = CreateTopicsRequest.Topic.DEFAULT.withName(name).withNumPartitions(partitions)
+                .withReplicationFactor((short) replicas)
+                .withConfigs(settings.entrySet().stream()
+                        .map(each -> new CreateTopicsRequest.Config(each.getKey(), each.getValue())).toList());
+        var answer = new CompletableFuture<Response>();
+        controller.insist(() -> node.activeController().ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)),
+                Api.CREATE_TOPICS.versionMax(), controller, answer::complete));
+        var made = ((CreateTopicsResponse) outcome(answer, "topic " + name)).topics().getFirst();
+        if (made.errorCode() == Errors.NONE) return;
+        throw new IllegalArgumentException("topic '" + name + "' was not made (" + Errors.name(made.errorCode()) + "): "
+                + (made.errorMessage() == null ? Errors.message(made.errorCode()) : made.errorMessage()));
+    }
+
+    /// Whether it is so by what the node knows of the cluster.
+    boolean shows(Predicate<ClusterImage> wanted) {
+        var isSo = new CompletableFuture<Boolean>();
+        controller.insist(() -> isSo.complete(wanted.test(node.image())));
+        return outcome(isSo, "a look at the cluster");
+    }
+
+    /// Until it is so, and clients are told.
+    void await(String what, Predicate<ClusterImage> wanted) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!shows(image -> wanted.test(image) && node.appliedEnd() >= node.imageEnd())) {
+            if (System.nanoTime() - deadline > 0) throw late(what);
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        }
+    }
+
+    /// Returns when the timers that fell due by it have run: they come before one that is set afterwards.
+    void leap(Duration time) {
+        world.clock().leap(time);
+        for (int i = 0; i < world.loops().count(); i++) {
+            Loop loop = world.loops().data(i);
+            var caughtUp = new CompletableFuture<Void>();
+            loop.insist(() -> loop.at(world.clock().nowNanos(), () -> caughtUp.complete(null)));
+            outcome(caughtUp, "what fell due");
+        }
+    }
+
+    void stop() {
+        try {
+            var stopped = new CompletableFuture<Void>();
+            node.retire(() -> stopped.complete(null));
+            outcome(stopped, "its stop");
+            node.letGo();
+        } finally {
+            world.close();
+        }
+    }
+
+    void kill() {
+        world.close();
+    }
+
+    private Duration time(Setting<Integer> millis) {
+        return Duration.ofMillis(node.settings().settings().get(millis));
+    }
+
+    private <T> T outcome(CompletableFuture<T> future, String what) {
+        if (!isDone(future, PATIENCE)) throw late(what);
+        if (!future.isCompletedExceptionally()) return future.resultNow();
+        throw future.exceptionNow() instanceof RuntimeException why
+                ? why : new IllegalStateException(future.exceptionNow());
+    }
+
+    private boolean isDone(CompletableFuture<?> future, Duration within) {
+        try {
+            future.get(within.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException _) {
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for node " + id(), e);
+        }
+    }
+
+    private IllegalStateException late(String what) {
+        return new IllegalStateException("node " + id() + " has waited " + PATIENCE.toSeconds() + " s for " + what
+                + "; the loggers under moldau.broker tell more");
+    }
+}

@@ -1,0 +1,29 @@
+package moldau.test;
+
+import moldau.wire.message.Api;
+
+/// The requests of clients for which a fault can be ordered, by their names in the protocol.
+public enum RequestKind {
+    PRODUCE,
+    /// Of consumers. Replicas go on copying.
+    FETCH,
+    LIST_OFFSETS,
+    FIND_COORDINATOR,
+    JOIN_GROUP,
+    SYNC_GROUP,
+    HEARTBEAT,
+    CONSUMER_GROUP_HEARTBEAT,
+    OFFSET_COMMIT,
+    OFFSET_FETCH,
+    INIT_PRODUCER_ID,
+    TXN_OFFSET_COMMIT,
+    END_TXN,
+    SHARE_GROUP_HEARTBEAT,
+    SHARE_FETCH,
+    SHARE_ACKNOWLEDGE,
+    CREATE_TOPICS;
+
+    Api api() {
+        return Api.valueOf(name());
+    }
+}

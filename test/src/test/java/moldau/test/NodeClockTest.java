@@ -1,0 +1,75 @@
+package moldau.test;
+
+import static moldau.test.Clients.admin;
+import static moldau.test.Clients.await;
+import static moldau.test.Clients.consumer;
+import static moldau.test.Clients.producer;
+import static moldau.test.Clients.send;
+import static moldau.test.Clients.take;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(MoldauExtension.class)
+class NodeClockTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    @Test
+    void aWeekPassesForRetentionAndCostsNoLeadership(Moldau node) throws Exception {
+        node.createTopic("orders", 1);
+        try (var producer = producer(node.bootstrapServers()); var admin = admin(node.bootstrapServers())) {
+            send(producer, "orders", "old");
+            node.clock().advance(Duration.ofDays(6));
+            assertEquals(0, admin.listOffsets(Map.of(ORDERS,
+                    OffsetSpec.earliest())).partitionResult(ORDERS).get().offset());
+            node.clock().advance(Duration.ofDays(2));
+            await(() -> admin.listOffsets(Map.of(ORDERS,
+                    OffsetSpec.earliest())).partitionResult(ORDERS).get().offset() == 1);
+            assertTrue(node.life().orElseThrow().shows(image -> image.topic("orders").partition(0).leaderEpoch() == 0));
+        }
+    }
+
+    @Test
+    void aTransactionTimesOut(Moldau node) throws Exception {
+        node.createTopic("orders", 1);
+        try (var producer = producer(node.bootstrapServers(), "transactional.id", "t", "transaction.timeout.ms",
+                600_000);
+                var admin = admin(node.bootstrapServers())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            send(producer, "orders", "never committed");
+            node.clock().advance(Duration.ofMinutes(11));
+            await(() -> admin.describeTransactions(List.of("t")).description("t").get()
+                    .state() == TransactionState.COMPLETE_ABORT);
+        }
+    }
+
+    @Test
+    void theDateIsTheTestsAlsoAfterARestart(Moldau node) throws Exception {
+        Instant then = Instant.parse("2001-02-03T04:05:06Z");
+        node.createTopic("orders", 1, Map.of("message.timestamp.type", "LogAppendTime")).clock().set(then);
+        node.restart();
+        try (var producer = producer(node.bootstrapServers())) {
+            long stamped = producer.send(new ProducerRecord<>("orders", "one")).get().timestamp();
+            assertTrue(stamped >= then.toEpochMilli() && stamped <= node.clock().now().toEpochMilli(), "" + stamped);
+            assertTrue(node.clock().now().isBefore(then.plusSeconds(3600)));
+        }
+    }
+}
