@@ -18,9 +18,13 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.wire.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Ids, ports and directories of the nodes that a test asks for, and the settings of each.
 final class ClusterPlan {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterPlan.class);
+
     /// Each has threads and buffers in the test's process, and all of them vote.
     private static final int NODES_MAX = 9;
     private static final String HOST = "127.0.0.1";
@@ -141,7 +145,10 @@ final class ClusterPlan {
 
     private static NodeSettings read(Map<String, String> all) {
         return switch (NodeSettings.read(all)) {
-            case NodeSettings.Read.Good(NodeSettings settings) -> settings;
+            case NodeSettings.Read.Good(NodeSettings settings) -> {
+                settings.warnings().forEach(LOG::warn);
+                yield settings;
+            }
             case NodeSettings.Read.Bad bad -> throw new IllegalArgumentException(bad.message());
         };
     }

@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,8 +127,8 @@ class MoldauTest {
         nodes.get(0).kill();
         nodes.get(1).kill();
         nodes.forEach(Moldau::close);
-        assertEquals(List.of(), Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
-                .filter(name -> nodes.stream().anyMatch(each -> name.contains(each.bootstrapServers()))).toList());
+        await(() -> Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+                .noneMatch(name -> nodes.stream().anyMatch(each -> name.contains(each.bootstrapServers()))));
         assertTrue(count(descriptors) <= files);
         await(() -> {
             System.gc();
@@ -150,7 +151,11 @@ class MoldauTest {
         long count = 0;
         try (var all = Files.newDirectoryStream(descriptors)) {
             for (Path each : all) {
-                if (Files.exists(each) && !Files.readSymbolicLink(each).toString().matches(".*\\.jar|/dev/.*")) count++;
+                try {
+                    if (!Files.readSymbolicLink(each).toString().matches(".*[.]jar|/dev/.*")) count++;
+                } catch (NoSuchFileException _) {
+                    // It was closed meanwhile.
+                }
             }
         }
         return count;

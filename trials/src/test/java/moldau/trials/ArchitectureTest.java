@@ -46,6 +46,7 @@ class ArchitectureTest {
             entry("streams", Set.of("base", "wire", "client")),
             entry("console", Set.of("base", "wire", "client")),
             entry("server", Set.of("base", "wire", "replication", "state", "broker", "client", "console")),
+            entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("demo", Set.of("base", "wire", "client", "streams", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
                     "console", "server", "demo", "broker"))));
@@ -149,7 +150,7 @@ class ArchitectureTest {
                 .and(not(resideInAnyPackage(
                         "moldau.base.os..", "moldau.base.sim..", "moldau.client..", "moldau.cli..", "moldau.streams..",
                         "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
-                                "moldau.schema..")));
+                                "moldau.schema..", "moldau.test..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {
