@@ -1,20 +1,7 @@
 package moldau.test;
 
-import static moldau.test.Clients.admin;
-import static moldau.test.Clients.await;
-import static moldau.test.Clients.consumer;
-import static moldau.test.Clients.producer;
-import static moldau.test.Clients.send;
-import static moldau.test.Clients.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,21 +1,11 @@
 package moldau.test;
 
-import static moldau.test.Clients.admin;
-import static moldau.test.Clients.await;
 import static moldau.test.Clients.consumer;
 import static moldau.test.Clients.producer;
 import static moldau.test.Clients.send;
 import static moldau.test.Clients.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -31,14 +21,16 @@ import org.junit.jupiter.api.TestFactory;
 class ThousandNodesTest {
     @TestFactory
     Stream<DynamicTest> eachWithAllOfItsOwn() {
-        return IntStream.range(0, Integer.getInteger("nodes", 5)).mapToObj(i -> DynamicTest.dynamicTest("node " + i,
-                () -> {
-            try (var node = Moldau.start().createTopic("orders", 1); var producer = producer(node.bootstrapServers());
-                    var consumer = consumer(node.bootstrapServers(), "orders")) {
-                assertEquals(0, send(producer, "orders", "order " + i));
-                assertEquals(List.of("order " + i), take(consumer, 1));
-            }
-        }));
+        return IntStream.range(0, Integer.getInteger("nodes", 5))
+                .mapToObj(i -> DynamicTest.dynamicTest("node " + i, () -> sendAndReceive("order " + i)));
+    }
+
+    private static void sendAndReceive(String order) throws Exception {
+        try (var node = Moldau.start().createTopic("orders", 1); var producer = producer(node.bootstrapServers());
+                var consumer = consumer(node.bootstrapServers(), "orders")) {
+            assertEquals(0, send(producer, "orders", order));
+            assertEquals(List.of(order), take(consumer, 1));
+        }
     }
 
     @Test
