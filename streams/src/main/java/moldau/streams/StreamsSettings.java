@@ -186,6 +186,16 @@ public final class StreamsSettings {
     public static final Setting<Integer> MOLDAU_QUERY_PORT =
             TABLE.add(ofInt("moldau.query.port", -1).atLeast(-1).low()
                     .note("The port on which stores are shown over HTTP; 0: any; -1: they are not."));
+    public static final Setting<Long> MOLDAU_SNAPSHOT_BYTES_PER_SECOND =
+            TABLE.add(ofLong("moldau.snapshot.bytes.per.second", 256L << 20).atLeast(-1).low()
+                    .note("What an instance sends of snapshots, to all others together; -1: no limit."));
+    public static final Setting<String> MOLDAU_SNAPSHOT_HOST =
+            TABLE.add(ofString("moldau.snapshot.host", "").low()
+                    .note("The address at which other instances get snapshots; empty: all of this machine."));
+    public static final Setting<Integer> MOLDAU_SNAPSHOT_PORT =
+            TABLE.add(ofInt("moldau.snapshot.port", -1).between(-1, 65_535)
+                    .note("The port at which other instances get snapshots of stores; 0: any; -1: this instance "
+                            + "neither gives nor takes any."));
     public static final Setting<Integer> NUM_STANDBY_REPLICAS =
             TABLE.add(ofInt(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 0).high()
                     .note("How many copies of each store other instances keep."));

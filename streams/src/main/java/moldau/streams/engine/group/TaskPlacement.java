@@ -27,6 +27,7 @@ final class TaskPlacement {
     /// Those that stay.
     private final List<Instance> instances;
     private final List<Instance> leaving;
+    private final Map<TaskId, List<Instance>> claimants = new TreeMap<>();
     private final AssignmentRules rules;
     private boolean isSettled = true;
 
@@ -98,9 +99,7 @@ final class TaskPlacement {
     /// Where stateful tasks belong, whatever their state: first those that are claimed, then those that stay, then
     /// the others to whoever has least to do.
     private Map<TaskId, Instance> spread() {
-        int[] shares = Shares.of(stateful.size(), instances, Instance::threads,
-                each -> (int) stateful.stream().filter(task -> each.claims(task)
-                        || each.runs(task) && claimants(task).isEmpty()).count());
+        int[] shares = Shares.of(stateful.size(), instances, Instance::threads, this::weight);
         Map<TaskId, Instance> wanted = new TreeMap<>();
         int[] counts = new int[shares.length];
         giveBack(wanted, counts, shares);
@@ -125,8 +124,18 @@ final class TaskPlacement {
         return wanted;
     }
 
+    /// Where tasks cannot be shared evenly, those get one more that have most; before all, one that had one more.
+    private int weight(Instance instance) {
+        int count = (int) stateful.stream()
+                .filter(task -> instance.claims(task) || instance.runs(task) && claimants(task).isEmpty()).count();
+        long threads = instances.stream().mapToInt(Instance::threads).sum();
+        boolean hadMore = count * threads > (long) stateful.size() * instance.threads()
+                && stateful.stream().anyMatch(instance::claims);
+        return hadMore ? count + stateful.size() : count;
+    }
+
     private List<Instance> claimants(AssignableTask task) {
-        return instances.stream().filter(each -> each.claims(task)).toList();
+        return claimants.computeIfAbsent(task.id(), _ -> instances.stream().filter(each -> each.claims(task)).toList());
     }
 
     /// Follows the claims of those who run too few, as far as they have room.

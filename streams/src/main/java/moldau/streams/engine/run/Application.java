@@ -52,6 +52,7 @@ final class Application implements AutoCloseable {
     private final IdleState idleState;
     private final TaskClaims claims;
     private final MoveReporter moves;
+    private final SnapshotExchange snapshots;
     private final String endpoint;
     /// All topics that tasks of this instance have read, for the patterns of the topology.
     private final Set<String> topicsRead = new TreeSet<>();
@@ -89,6 +90,7 @@ final class Application implements AutoCloseable {
                 admin, config.getInt(StreamsConfig.REPLICATION_FACTOR_CONFIG), forTopics);
         this.claims = new TaskClaims(directory);
         this.moves = new MoveReporter(admin, id);
+        this.snapshots = new SnapshotExchange(this);
         this.globals = new GlobalStores(this, lastPlan, failed);
     }
 
@@ -150,6 +152,10 @@ final class Application implements AutoCloseable {
 
     MoveReporter moves() {
         return moves;
+    }
+
+    SnapshotExchange snapshots() {
+        return snapshots;
     }
 
     GlobalStores globals() {
@@ -263,6 +269,7 @@ final class Application implements AutoCloseable {
     public void close() {
         Cleanup cleanup = new Cleanup();
         cleanup.run(globals::end);
+        cleanup.run(snapshots::close);
         cleanup.run(moves::close);
         cleanup.run(admin::close);
         cleanup.run(world::close);

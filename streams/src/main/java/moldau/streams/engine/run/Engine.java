@@ -204,7 +204,10 @@ public final class Engine {
             served = QueryEndpoint.start(config.settings());
             application = new Application(config, topology.blueprint(), directory, clientId, hooks, metrics,
                     served.endpoint(), this::globalsFailed);
+            application.snapshots().start(this::shown);
         } catch (RuntimeException | Error failure) {
+            if (application != null) application.close();
+            application = null;
             if (served != null) served.close();
             directory.close();
             throw failure;
@@ -275,6 +278,7 @@ public final class Engine {
             while (!lifecycle.isOver()) {
                 Thread.sleep(Math.max(1_000, delayMs));
                 directory.deleteUnused(delayMs, System.currentTimeMillis()).forEach(application.idleState()::taken);
+                application.snapshots().deleteUnwanted();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -3,6 +3,7 @@ package moldau.streams.engine.run;
 import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.streams.TaskMetadata;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 
@@ -10,8 +11,9 @@ import moldau.streams.processor.TaskId;
 ///
 /// @param stores none while it waits to be opened
 /// @param changelogs the partition that restores a store, by store
+/// @param files of those on disk, by store
 record OpenTask(TaskId id, HeldTask.Stage stage, TaskMetadata progress, Map<String, StateStore> stores,
-        Map<String, TopicPartition> changelogs) {
+        Map<String, TopicPartition> changelogs, Map<String, StoreFiles> files) {
     boolean isRunning() {
         return stage == HeldTask.Stage.RUNNING;
     }

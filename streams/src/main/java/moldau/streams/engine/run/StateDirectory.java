@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.streams.engine.group.Announcement;
+import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
@@ -90,6 +91,7 @@ final class StateDirectory implements AutoCloseable {
             try (var halfDeleted = Files.newDirectoryStream(path, "*" + Trees.GOING)) {
                 for (Path each : halfDeleted) Trees.delete(each);
             }
+            new SnapshotFolder(path).recover(tasks());
         } catch (IOException failure) {
             throw new ProcessorStateException("The state directory " + path + " cannot be used: "
                     + failure, failure);
@@ -256,6 +258,7 @@ final class StateDirectory implements AutoCloseable {
         try {
             for (TaskId each : tasks()) Trees.deleteAtOnce(of(each));
             Trees.deleteAtOnce(path.resolve("global"));
+            Trees.delete(path.resolve(SnapshotFolder.NAME));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
             Files.deleteIfExists(path.resolve(TASKS));

@@ -114,7 +114,8 @@ final class TaskLoop implements Runnable {
     private Announcement announcement() {
         Announcement.Mood mood = departure != null ? Announcement.Mood.LEAVING
                 : isPaused ? Announcement.Mood.PAUSED : Announcement.Mood.WORKING;
-        return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(), "", "");
+        return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(),
+                application.snapshots().address(), application.snapshots().publicKey());
     }
 
     String name() {
@@ -278,7 +279,7 @@ final class TaskLoop implements Runnable {
         abortIfDue();
         if (tasks.isWaiting()) tasks.open();
         restore(!isPaused && tasks.isRestoring());
-        if (isAssigned && !tasks.isWaiting() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
+        if (isAssigned && !tasks.isWaitingToRun() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
         if (!isPaused && !isResting && !isFull()) process();
         regulate();
         commitInTime();
@@ -356,6 +357,7 @@ final class TaskLoop implements Runnable {
     private Duration patience() {
         long waitMs = settings.get(StreamsSettings.POLL_MS);
         if (isPaused || isFull()) return Duration.ofMillis(waitMs);
+        if (tasks.isWaiting()) waitMs = Math.min(waitMs, BESIDE.toMillis());
         if (restorer.isBehind()) waitMs = Math.min(waitMs, 1);
         long programMs = programClock.getAsLong();
         for (HeldTask each : tasks.all()) {

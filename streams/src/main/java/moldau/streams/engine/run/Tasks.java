@@ -1,5 +1,6 @@
 package moldau.streams.engine.run;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -23,6 +26,7 @@ import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.processor.StandbyUpdateListener.SuspendReason;
 import moldau.streams.processor.TaskId;
@@ -50,6 +54,8 @@ final class Tasks {
     private Map<TaskId, Set<TopicPartition>> standby = Map.of();
     /// Whether [#open] has something to do.
     private boolean isWaiting;
+    /// Those that wait for a snapshot.
+    private final Set<TaskId> fetching = new HashSet<>();
     private volatile List<OpenTask> shown = List.of();
 
     /// @param around what the tasks of the thread have in common; each gets an output of its own
@@ -75,6 +81,12 @@ final class Tasks {
 
     boolean isWaiting() {
         return isWaiting;
+    }
+
+    /// As above, but for copies on standby that wait for a snapshot: that may take long, and holds nothing up.
+    boolean isWaitingToRun() {
+        return isWaiting && (fetching.isEmpty() || !held.keySet().containsAll(active.keySet())
+                || held.values().stream().anyMatch(each -> !each.isPrepared));
     }
 
     /// Whether a task that is to run waits for its stores.
@@ -134,6 +146,9 @@ final class Tasks {
         standby = new TreeMap<>(newStandby);
         standby.keySet().removeAll(active.keySet());
         isWaiting = true;
+        Set<TaskId> wanted = new HashSet<>(active.keySet());
+        wanted.addAll(standby.keySet());
+        application.snapshots().want(this, wanted);
         for (HeldTask each : List.copyOf(held.values())) {
             boolean isActive = active.containsKey(each.id);
             // Inputs change when a topic comes or goes that a pattern matches. The task is opened anew then.
@@ -157,6 +172,7 @@ final class Tasks {
     /// Opens the tasks that are missing, and has their changelogs read.
     void open() {
         TopologyPlan plan = application.planFor(active, standby);
+        fetching.clear();
         active.forEach((task, inputs) -> open(plan, task, inputs, Stage.RESTORING));
         standby.forEach((task, inputs) -> open(plan, task, inputs, Stage.STANDBY));
         show();
@@ -172,7 +188,14 @@ final class Tasks {
         Set<String> changelogs = new HashSet<>();
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
         StreamTask task = null;
+        SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
+            snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs));
+            if (snapshot == SnapshotExchange.Outcome.UNDER_WAY) {
+                fetching.add(id);
+                application.directory().unlock(id, this);
+                return;
+            }
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
         } catch (Throwable failure) {
@@ -180,13 +203,49 @@ final class Tasks {
             Cleanup cleanup = new Cleanup(failure);
             StreamTask half = task;
             if (half != null) cleanup.run(() -> half.close(false));
-            if (failure instanceof TaskCorruptedException) cleanup.run(() -> application.directory().wipe(id));
+            boolean isOfSnapshot =
+                    snapshot == SnapshotExchange.Outcome.INSTALLED && failure instanceof ProcessorStateException;
+            if (isOfSnapshot || failure instanceof TaskCorruptedException) cleanup.run(() -> deleteState(id));
             application.directory().unlock(id, this);
-            throw failure;
+            if (!isOfSnapshot) throw failure;
+            LOG.warn("Task {} reads its changelogs, as its snapshot cannot be opened: {}", id, failure.getMessage());
+            return;
         }
         meters.taskCreated();
         held.put(id, new HeldTask(id, task, stage));
         application.idleState().taken(id);
+    }
+
+    /// By store.
+    private static Map<String, TopicPartition> changelogs(SubTopology sub, TaskId id, Set<TopicPartition> inputs) {
+        Map<String, TopicPartition> all = new HashMap<>();
+        sub.changelogs().forEach((store, topic) -> {
+            TopicPartition changelog = new TopicPartition(topic.name(), id.partition());
+            if (!topic.isSource() || inputs.contains(changelog)) all.put(store, changelog);
+        });
+        return all;
+    }
+
+    /// Notes for the others which topics their state is of.
+    ///
+    /// @return those whose state is of topics that have been deleted and made anew
+    private Set<TaskId> ofFormerTopics(List<HeldTask> fresh) {
+        List<HeldTask> onDisk = fresh.stream().filter(each -> !each.task.files().isEmpty()).toList();
+        Map<String, String> ids = ChangelogIds.now(application.admin(),
+                onDisk.stream().flatMap(each -> topics(each).stream()).collect(Collectors.toSet()));
+        Set<TaskId> strange = new TreeSet<>();
+        for (HeldTask each : onDisk) {
+            Path directory = application.directory().of(each.id);
+            Map<String, String> its = new TreeMap<>(ids);
+            its.keySet().retainAll(topics(each));
+            if (ChangelogIds.differ(directory, its)) strange.add(each.id);
+            else ChangelogIds.note(directory, its);
+        }
+        return strange;
+    }
+
+    private static Set<String> topics(HeldTask task) {
+        return task.task.changelogs().stream().map(each -> each.changelog().topic()).collect(Collectors.toSet());
     }
 
     private void prepare(TopologyPlan plan, List<HeldTask> fresh) {
@@ -198,7 +257,8 @@ final class Tasks {
             each.task.resume(resumed);
             resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));
         }
-        Set<TaskId> strange = restorer.begin(fresh, committed);
+        Set<TaskId> strange = ofFormerTopics(fresh);
+        strange.addAll(restorer.begin(fresh.stream().filter(each -> !strange.contains(each.id)).toList(), committed));
         for (HeldTask each : fresh) each.isPrepared = true;
         for (TaskId each : strange) {
             LOG.warn("The state of task {} is not that of its changelog any more: it is made anew", each);
@@ -261,6 +321,7 @@ final class Tasks {
         active = Map.of();
         standby = Map.of();
         isWaiting = false;
+        application.snapshots().want(this, Set.of());
         Cleanup cleanup = new Cleanup();
         for (HeldTask each : List.copyOf(held.values())) cleanup.run(() -> close(each, isCommitted));
         show();
@@ -326,11 +387,12 @@ final class Tasks {
         for (HeldTask each : held.values()) {
             Map<String, TopicPartition> changelogs = new HashMap<>();
             each.task.changelogs().forEach(log -> changelogs.put(log.store(), log.changelog()));
-            all.add(new OpenTask(each.id, each.stage, each.progress, each.task.stateStores(), changelogs));
+            all.add(new OpenTask(each.id, each.stage, each.progress, each.task.stateStores(), changelogs,
+                    each.task.files()));
         }
         active.forEach((id, inputs) -> {
             if (held.containsKey(id)) return;
-            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of()));
+            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of(), Map.of()));
         });
         shown = List.copyOf(all);
     }

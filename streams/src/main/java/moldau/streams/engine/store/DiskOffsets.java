@@ -34,6 +34,20 @@ public final class DiskOffsets {
         return offsets;
     }
 
+    /// The offset that all databases of one store have reached; null if one of them names none.
+    public static Long ofStore(File directory, TopicPartition changelog) {
+        boolean isDatabase = new File(directory, DiskFamilies.CURRENT).exists();
+        Long least = null;
+        for (File database : isDatabase ? new File[] {directory} : inside(directory)) {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            read(database, offsets);
+            Long offset = offsets.get(changelog);
+            if (offset == null) return null;
+            least = least == null ? offset : Math.min(least, offset);
+        }
+        return least;
+    }
+
     private static File[] inside(File directory) {
         File[] inside = directory.listFiles(File::isDirectory);
         return inside == null ? new File[0] : inside;

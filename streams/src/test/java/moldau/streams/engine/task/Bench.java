@@ -22,14 +22,14 @@ import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.processor.TaskId;
 
 /// A task on trial, with what it sends written down.
-final class Bench implements TaskOutput {
+public final class Bench implements TaskOutput {
     final List<String> sent = new ArrayList<>();
     final List<ConsumerRecord<byte[], byte[]>> logged = new ArrayList<>();
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final File directory;
     private final Map<String, Object> settings = new HashMap<>();
 
-    Bench(File directory) {
+    public Bench(File directory) {
         this.directory = directory;
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
         settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "nobody:1");
@@ -43,7 +43,7 @@ final class Bench implements TaskOutput {
     }
 
     /// Partition 0 of the first sub-topology, with its stores open.
-    StreamTask task(Topology topology) {
+    public StreamTask task(Topology topology) {
         StreamsConfig config = new StreamsConfig(settings);
         SubTopology sub =
                 topology.blueprint().plan(config, Set.of()).subTopologies().getFirst();

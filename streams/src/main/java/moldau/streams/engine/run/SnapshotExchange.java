@@ -1,0 +1,251 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import moldau.base.settings.Settings;
+import moldau.client.TopicPartition;
+import moldau.client.common.config.ConfigException;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.snapshot.MemberKey;
+import moldau.streams.engine.snapshot.SnapshotFolder;
+import moldau.streams.engine.snapshot.SnapshotServer;
+import moldau.streams.engine.snapshot.SnapshotSource;
+import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.processor.TaskId;
+import moldau.streams.state.HostInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// An instance's part in copying state, if the program wants it: `moldau.snapshot.port`. It gives snapshots of its
+/// tasks, and fetches them for tasks that come to it, whichever of its threads is to have them by then.
+final class SnapshotExchange implements SnapshotSource {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotExchange.class);
+    private static final int FETCHES_MAX = 2;
+    /// A task that has to begin anew so soon after it got a snapshot may have been failed by that.
+    private static final long DISTRUST_MS = 60_000;
+
+    /// What [#bring] has come to.
+    enum Outcome {
+        UNDER_WAY,
+        NONE,
+        INSTALLED
+    }
+
+    private final Application application;
+    private final SnapshotFolder folder;
+    private final SnapshotPeers peers;
+    private final Semaphore turns = new Semaphore(FETCHES_MAX, true);
+    private final Map<TaskId, SnapshotJob> jobs = new HashMap<>();
+    /// The tasks that each thread is to have.
+    private final Map<Object, Set<TaskId>> wanted = new HashMap<>();
+    private final Map<TaskId, Long> installedAtMs = new HashMap<>();
+    private final Map<TaskId, Future<?>> syncs = new HashMap<>();
+    private Supplier<List<OpenTask>> open;
+    /// Null, as are the key and the server, if there are no snapshots.
+    private ExecutorService threads;
+    private MemberKey key;
+    private SnapshotServer server;
+    private String address = "";
+
+    SnapshotExchange(Application application) {
+        this.application = application;
+        this.folder = new SnapshotFolder(application.directory().path());
+        this.peers = new SnapshotPeers(application);
+    }
+
+    /// Takes the port, before any thread starts. Without the setting, or without state on disk, it does nothing.
+    ///
+    /// @param open what the threads have now
+    void start(Supplier<List<OpenTask>> open) {
+        Settings settings = application.config().settings();
+        int port = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_PORT);
+        if (port < 0 || !application.directory().isKept()) return;
+        this.open = open;
+        String host = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_HOST);
+        InetSocketAddress bound = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
+        long bytesPerSecond = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_BYTES_PER_SECOND);
+        if (bytesPerSecond == 0) {
+            throw new ConfigException(StreamsSettings.MOLDAU_SNAPSHOT_BYTES_PER_SECOND.key(), 0,
+                    "no snapshot would ever arrive: give a rate, or -1 for no limit");
+        }
+        key = new MemberKey();
+        try {
+            server = new SnapshotServer(bound, key, wantsPrivacy(), bytesPerSecond);
+        } catch (IOException failure) {
+            throw new StreamsException("Snapshots cannot be given at " + bound + ": " + failure.getMessage()
+                    + ". Set moldau.snapshot.port to a free port, or 0 for any, and moldau.snapshot.host to an"
+                    + " address of this machine.", failure);
+        }
+        HostInfo named = HostInfo.buildFromEndpoint(settings.get(StreamsSettings.APPLICATION_SERVER));
+        String told = !bound.getAddress().isAnyLocalAddress() ? host : named == null ? "" : named.host();
+        address = told + ":" + server.port();
+        String name = application.clientId() + "-snapshots";
+        threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name(name + "-", 1).factory());
+        server.serve(name, this, folder);
+    }
+
+    /// As in [moldau.streams.engine.group.Announcement].
+    String address() {
+        return address;
+    }
+
+    /// Empty if there are no snapshots.
+    String publicKey() {
+        return key == null ? "" : key.text();
+    }
+
+    MemberKey key() {
+        return key;
+    }
+
+    boolean wantsPrivacy() {
+        return application.clients().areEncrypted();
+    }
+
+    SnapshotFolder folder() {
+        return folder;
+    }
+
+    SnapshotPeers peers() {
+        return peers;
+    }
+
+    Semaphore turns() {
+        return turns;
+    }
+
+    @Override
+    public boolean isMember(String other) {
+        try {
+            return peers.isMember(other);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    @Override
+    public List<OpenStore> stores(TaskId task) {
+        List<OpenStore> stores = new ArrayList<>();
+        Map<String, String> ids = ChangelogIds.noted(application.directory().of(task));
+        for (OpenTask each : open.get()) {
+            if (!each.id().equals(task)) continue;
+            each.files().forEach((store, files) -> {
+                TopicPartition changelog = each.changelogs().get(store);
+                if (changelog == null || !ids.containsKey(changelog.topic())) return;
+                stores.add(new OpenStore(store, files, changelog, ids.get(changelog.topic())));
+            });
+        }
+        return stores;
+    }
+
+    /// Stops fetching for tasks that no thread is to have any more.
+    synchronized void want(Object thread, Set<TaskId> tasks) {
+        if (tasks.isEmpty()) wanted.remove(thread);
+        else wanted.put(thread, Set.copyOf(tasks));
+        jobs.forEach((task, job) -> {
+            if (wanted.values().stream().noneMatch(each -> each.contains(task))) job.cancel();
+        });
+    }
+
+    /// Looks for a snapshot, and puts it in place when it has come. Asked again and again by the thread that is about
+    /// to open the task, which has its directory meanwhile.
+    ///
+    /// @param changelogs by store
+    Outcome bring(TaskId task, Map<String, TopicPartition> changelogs) {
+        if (server == null || changelogs.isEmpty()) return Outcome.NONE;
+        SnapshotJob job = finished(task, changelogs);
+        if (job == null) return isFetching(task) ? Outcome.UNDER_WAY : Outcome.NONE;
+        if (job.fetched() == null) return Outcome.NONE;
+        install(task, job.fetched());
+        return Outcome.INSTALLED;
+    }
+
+    private synchronized boolean isFetching(TaskId task) {
+        return jobs.containsKey(task);
+    }
+
+    /// Begins a job if there is none.
+    private synchronized SnapshotJob finished(TaskId task, Map<String, TopicPartition> changelogs) {
+        SnapshotJob job = jobs.get(task);
+        if (job != null && !job.isDone()) return null;
+        jobs.remove(task);
+        if (job != null && !job.isCancelled()) return job;
+        long nowMs = application.world().clock().nowMs();
+        installedAtMs.values().removeIf(each -> nowMs - each > DISTRUST_MS);
+        syncs.values().removeIf(Future::isDone);
+        if (installedAtMs.containsKey(task) || syncs.containsKey(task)) return null;
+        job = new SnapshotJob(application, this, task, changelogs);
+        jobs.put(task, job);
+        threads.execute(job);
+        return null;
+    }
+
+    private void install(TaskId task, SnapshotJob.Fetched fetched) {
+        Path own = application.directory().of(task);
+        application.idleState().taken(task);
+        if (ChangelogIds.differ(own, fetched.topicIds())) application.directory().wipe(task);
+        ChangelogIds.note(own, fetched.topicIds());
+        List<Path> files;
+        try {
+            files = folder.install(task, fetched.offer());
+        } catch (IOException failure) {
+            application.directory().wipe(task);
+            throw new ProcessorStateException("A snapshot cannot be moved into " + own + ": " + failure, failure);
+        }
+        synchronized (this) {
+            installedAtMs.put(task, application.world().clock().nowMs());
+            syncs.put(task, threads.submit(() -> sync(task, files)));
+        }
+    }
+
+    private void sync(TaskId task, List<Path> files) {
+        try {
+            folder.sync(task, files);
+        } catch (IOException failure) {
+            LOG.warn("The snapshot of task {} may not be on the disk, and is deleted at the next start", task, failure);
+        }
+    }
+
+    /// Deletes what has come of snapshots for tasks that have gone elsewhere.
+    synchronized void deleteUnwanted() {
+        if (!application.directory().isKept()) return;
+        jobs.values().removeIf(each -> each.isCancelled() && each.isDone());
+        Set<String> kept = new HashSet<>();
+        for (TaskId each : jobs.keySet()) kept.add(each.toString());
+        for (Set<TaskId> tasks : wanted.values()) for (TaskId each : tasks) kept.add(each.toString());
+        try {
+            folder.deleteUnwanted(kept::contains);
+        } catch (IOException failure) {
+            LOG.warn("Snapshots that have broken off could not be deleted", failure);
+        }
+    }
+
+    /// Waits until the snapshots that were put in place are on the disk.
+    void close() {
+        if (server == null) return;
+        synchronized (this) {
+            jobs.values().forEach(SnapshotJob::cancel);
+        }
+        server.close();
+        threads.close();
+        try {
+            folder.close();
+        } catch (IOException failure) {
+            LOG.warn("The folder of snapshots could not be deleted", failure);
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.base.Clock;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.run.SnapshotPeers.Peer;
+import moldau.streams.engine.snapshot.SnapshotFetch;
+import moldau.streams.engine.snapshot.SnapshotOffer;
+import moldau.streams.engine.store.DiskOffsets;
+import moldau.streams.engine.store.Trees;
+import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.Pace;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds out whether a snapshot would bring a task here sooner than its changelogs, and fetches it. It has a thread of
+/// its own and does not touch the task's directory. Whatever goes wrong, the changelogs are still there.
+final class SnapshotJob implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotJob.class);
+    /// To copy so many bytes takes about as long as to put one record back.
+    private static final long BYTES_PER_RECORD = 500;
+    /// Rounds in a row in which no instance has brought the snapshot further.
+    private static final int FAILURES_MAX = 3;
+    private static final long AGAIN_MS = 500;
+
+    private final Application application;
+    private final SnapshotExchange exchange;
+    private final Clock clock;
+    private final TaskId task;
+    private final Map<String, TopicPartition> changelogs;
+    private final long lagAcceptable;
+    private final Pace pace = new Pace();
+    private volatile SnapshotFetch fetch;
+    private volatile boolean isCancelled;
+    private volatile boolean isDone;
+    private volatile Fetched fetched;
+    /// Bytes of the offer that are here, and the most that ever were.
+    private long here;
+    private long furthest;
+
+    /// @param topicIds of the task's changelogs
+    record Fetched(SnapshotOffer offer, Map<String, String> topicIds) {}
+
+    /// @param changelogs by store
+    SnapshotJob(
+            Application application, SnapshotExchange exchange, TaskId task, Map<String, TopicPartition> changelogs) {
+        this.application = application;
+        this.exchange = exchange;
+        this.clock = application.world().clock();
+        this.task = task;
+        this.changelogs = changelogs;
+        this.lagAcceptable = application.config().settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+
+    /// Null if the changelogs are to be read.
+    Fetched fetched() {
+        return fetched;
+    }
+
+    /// Has it end soon. What has come stays for the next.
+    void cancel() {
+        isCancelled = true;
+        try {
+            if (fetch != null) fetch.close();
+        } catch (IOException failure) {
+            LOG.debug("A connection for a snapshot could not be closed", failure);
+        }
+    }
+
+    boolean isCancelled() {
+        return isCancelled;
+    }
+
+    @Override
+    public void run() {
+        try {
+            long ends = sum(application.admin().offsets(changelogs.values(), Admin.LATEST).values());
+            if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable) fetched = find();
+            if (fetched == null && !isCancelled) Trees.delete(exchange.folder().incoming(task));
+        } catch (IOException | Refused | Unreachable | InterruptedException failure) {
+            if (!isCancelled) LOG.warn("Task {} reads its changelogs, as it got no snapshot: {}", task,
+                    failure.toString());
+        } finally {
+            application.moves().arrived(task);
+            isDone = true;
+        }
+    }
+
+    private static long sum(Collection<Long> numbers) {
+        return numbers.stream().mapToLong(Long::longValue).sum();
+    }
+
+    private Fetched find() throws InterruptedException {
+        Set<Peer> useless = new HashSet<>();
+        for (int failures = 1; !isCancelled; failures++) {
+            List<Peer> peers = exchange.peers().holders(task).stream().filter(each -> !useless.contains(each)).toList();
+            long before = furthest;
+            String why = null;
+            for (Peer each : peers) {
+                try {
+                    Fetched found = from(each);
+                    if (found != null) return found;
+                    useless.add(each);
+                } catch (IOException broken) {
+                    why = each + ": " + broken;
+                }
+            }
+            if (why == null || isCancelled) return null;
+            if (furthest > before) failures = 0;
+            if (failures == FAILURES_MAX) {
+                LOG.warn("Task {} reads its changelogs, as it got no snapshot from {}. If instances cannot reach each"
+                        + " other there, set moldau.snapshot.host.", task, why);
+                return null;
+            }
+            LOG.info("Task {} tries again to get a snapshot, after {}", task, why);
+            Thread.sleep(AGAIN_MS);
+        }
+        return null;
+    }
+
+    /// @return null if that instance has nothing of use
+    private Fetched from(Peer peer) throws IOException, InterruptedException {
+        exchange.turns().acquire();
+        try (SnapshotFetch call = new SnapshotFetch()) {
+            fetch = call;
+            if (isCancelled) return null;
+            long sinceMs = clock.nowMs();
+            SnapshotOffer offer = call.ask(new InetSocketAddress(peer.address().getHostString(),
+                    peer.address().getPort()),
+                    exchange.key(), peer.key(), exchange.wantsPrivacy(), task);
+            Map<String, String> ids = ChangelogIds.now(
+                    application.admin(), changelogs.values().stream().map(TopicPartition::topic).toList());
+            String objection = objection(offer, ids);
+            if (objection != null) {
+                LOG.info("Task {} takes no snapshot from {}: {}", task, peer, objection);
+                return null;
+            }
+            long bytes = offer.bytes();
+            here = 0;
+            call.take(offer, exchange.folder().incoming(task), count -> came(count, bytes));
+            LOG.info("Task {} has got a snapshot of {} bytes from {} in {} ms", task, bytes, peer,
+                    clock.nowMs() - sinceMs);
+            return new Fetched(offer, ids);
+        } finally {
+            exchange.turns().release();
+        }
+    }
+
+    private void came(long count, long all) {
+        here += count;
+        furthest = Math.max(furthest, here);
+        application.moves().moving(task, Collections.min(changelogs.values()),
+                new Filling(all - here, all, true, pace.leftMs(all - here, clock.nowMs())));
+    }
+
+    /// @return null if the offer is to be taken
+    private String objection(SnapshotOffer offer, Map<String, String> ids) throws IOException {
+        if (offer.stores().isEmpty()) return "it has no store of the task on disk";
+        Path own = application.directory().of(task);
+        Map<TopicPartition, Long> had = ChangelogIds.differ(own, ids) ? Map.of() : DiskOffsets.of(own.toFile());
+        Map<TopicPartition, Long> starts = application.admin().offsets(changelogs.values(), Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = application.admin().offsets(changelogs.values(), Admin.LATEST);
+        long gained = 0;
+        for (SnapshotOffer.Store each : offer.stores()) {
+            TopicPartition changelog = changelogs.get(each.name());
+            if (changelog == null) return "store " + each.name() + " has no changelog here";
+            if (!each.topicId().equals(ids.get(changelog.topic())) || each.offset() >= ends.get(changelog)) {
+                return "store " + each.name() + " is of another topic that had the name " + changelog.topic();
+            }
+            if (each.offset() + 1 < starts.get(changelog)) return changelog + " begins after the snapshot ends";
+            gained += each.offset() + 1 - Math.max(starts.get(changelog), had.getOrDefault(changelog, -1L) + 1);
+        }
+        // A changelog has at least the bytes of its store.
+        if (gained <= lagAcceptable || !had.isEmpty() && gained * BYTES_PER_RECORD < offer.bytes()) {
+            return "the " + Math.max(0, gained) + " records that it is ahead are read sooner";
+        }
+        long free = Files.getFileStore(application.directory().path()).getUsableSpace();
+        boolean hasBegun = Files.exists(exchange.folder().incoming(task));
+        return free < offer.bytes() && !hasBegun ? "it has " + offer.bytes() + " bytes, and " + free
+                + " are free" : null;
+    }
+}

@@ -1,0 +1,105 @@
+package moldau.streams.engine.run;
+
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import moldau.base.fault.Malformed;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.streams.engine.group.Census;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The other instances that have snapshots, as the brokers describe the group. So it does not matter who leads it.
+final class SnapshotPeers {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotPeers.class);
+    /// However many call, the brokers are not asked more often.
+    private static final long ASK_MS = 100;
+    /// How long it waits for a rebalance to end.
+    private static final long REBALANCE_MS = 3_000;
+
+    private final Application application;
+    private List<Census.Process> known = List.of();
+    private boolean isCurrent;
+    private long askAtMs = Long.MIN_VALUE;
+
+    /// @param address not resolved yet
+    record Peer(InetSocketAddress address, String key) {
+        @Override
+        public String toString() {
+            return address.getHostString() + ":" + address.getPort();
+        }
+    }
+
+    SnapshotPeers(Application application) {
+        this.application = application;
+    }
+
+    /// While the group rebalances, the brokers do not say what members said: then it is who they were last, and one who
+    /// is new waits.
+    boolean isMember(String key) throws InterruptedException {
+        long sinceMs = application.world().clock().nowMs();
+        while (true) {
+            synchronized (this) {
+                look();
+                if (known.stream().anyMatch(each -> each.announcement().key().equals(key))) return !key.isEmpty();
+                if (hasLookedSince(sinceMs)) return false;
+            }
+            Thread.sleep(ASK_MS);
+        }
+    }
+
+    /// Who runs the task first: that one's state is the latest.
+    List<Peer> holders(TaskId task) throws InterruptedException {
+        long sinceMs = application.world().clock().nowMs();
+        while (true) {
+            synchronized (this) {
+                look();
+                List<Peer> found = known(task);
+                if (!found.isEmpty() || hasLookedSince(sinceMs)) return found;
+            }
+            Thread.sleep(ASK_MS);
+        }
+    }
+
+    /// Whether it knows the group as it was after this time, or has waited long enough for that.
+    private boolean hasLookedSince(long sinceMs) {
+        return isCurrent && askAtMs - ASK_MS >= sinceMs || application.world().clock().nowMs() - sinceMs > REBALANCE_MS;
+    }
+
+    private List<Peer> known(TaskId task) {
+        return known.stream().filter(each -> !each.id().equals(application.directory().processId()))
+                .filter(each -> each.active().containsKey(task) || each.standby().contains(task))
+                .sorted(Comparator.comparing(each -> !each.active().containsKey(task)))
+                .map(each -> new Peer(address(each), each.announcement().key()))
+                .filter(each -> each.address != null).toList();
+    }
+
+    /// Null if it names none.
+    private static InetSocketAddress address(Census.Process process) {
+        String said = process.announcement().snapshots();
+        int colon = said.lastIndexOf(':');
+        if (colon < 0 || !said.substring(colon + 1).matches("\\d{1,5}")) return null;
+        int port = Integer.parseInt(said.substring(colon + 1));
+        // Brokers write the address of a client behind a slash.
+        String host = colon > 0 ? said.substring(0, colon) : process.host().substring(process.host().indexOf('/') + 1);
+        return port > 0xFFFF ? null : InetSocketAddress.createUnresolved(host, port);
+    }
+
+    private void look() {
+        if (application.world().clock().nowMs() < askAtMs) return;
+        isCurrent = false;
+        try {
+            Groups.Participants group = application.admin().groups().participants(application.id());
+            if (!group.all().isEmpty()) {
+                known = Census.of(group.all()).processes();
+                isCurrent = true;
+            }
+        } catch (Refused | Unreachable | Malformed failure) {
+            LOG.debug("The members of {} are not known just now: {}", application.id(), failure.getMessage());
+        }
+        askAtMs = application.world().clock().nowMs() + ASK_MS;
+    }
+}

@@ -1,0 +1,71 @@
+package moldau.streams.engine.snapshot;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What an instance has of a task: the stores on disk that have a changelog. None if it does not have the task open.
+public record SnapshotOffer(List<Store> stores) {
+    static final SnapshotOffer NOTHING = new SnapshotOffer(List.of());
+
+    /// @param directory below that of the task, with `/` between its names
+    /// @param topicId of the changelog when the store was filled: a topic of the same name may be another one
+    /// @param offset the last one of the changelog that the files have
+    public record Store(String name, String directory, String topicId, long offset, List<File> files) {}
+
+    /// @param path below the store's directory
+    public record File(String path, long bytes) {}
+
+    public long bytes() {
+        return stores.stream().flatMap(each -> each.files.stream()).mapToLong(File::bytes).sum();
+    }
+
+    byte[] write() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeInt(stores.size());
+        for (Store store : stores) {
+            out.writeUTF(store.name);
+            out.writeUTF(store.directory);
+            out.writeUTF(store.topicId);
+            out.writeLong(store.offset);
+            out.writeInt(store.files.size());
+            for (File each : store.files) {
+                out.writeUTF(each.path);
+                out.writeLong(each.bytes);
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /// @throws IOException also if it names a file that would not be one of its store
+    static SnapshotOffer read(byte[] bytes) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        List<Store> stores = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            Store store = new Store(in.readUTF(), below(in.readUTF()), in.readUTF(), in.readLong(), new ArrayList<>());
+            if (!store.directory.equals(store.name) && !store.directory.equals("rocksdb/" + store.name)) {
+                throw new IOException("store " + store.name + " does not belong into " + store.directory);
+            }
+            for (int more = in.readInt(); more > 0; more--) {
+                File file = new File(below(in.readUTF()), in.readLong());
+                if (file.bytes < 0) throw new IOException(file.path + " has " + file.bytes + " bytes");
+                store.files.add(file);
+            }
+            stores.add(store);
+        }
+        return new SnapshotOffer(stores);
+    }
+
+    private static String below(String path) throws IOException {
+        for (String name : path.split("/", -1)) {
+            if (!name.matches("[\\w.-]+") || name.matches("\\.\\.?")) throw new IOException(path
+                    + " is no file of a store");
+        }
+        return path;
+    }
+}

@@ -1,0 +1,3 @@
+/// Copies the files of a task's stores from one instance to another, which is faster than to read their changelogs.
+/// [SnapshotServer] has them, [SnapshotFetch] gets them over a [SealedLine], and [SnapshotFolder] puts them in place.
+package moldau.streams.engine.snapshot;

@@ -1,0 +1,237 @@
+package moldau.streams.engine.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import moldau.client.TopicPartition;
+import moldau.client.common.serialization.Serdes;
+import moldau.streams.Topology;
+import moldau.streams.engine.task.Bench;
+import moldau.streams.engine.task.StreamTask;
+import moldau.streams.processor.TaskId;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.Stores;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A store goes from one directory to another over a line that breaks and spoils bytes.
+class SnapshotLineTest {
+    private static final TaskId TASK = new TaskId(0, 0);
+    private static final TopicPartition CHANGELOG = new TopicPartition("app-s-changelog", 0);
+    private static final int KEYS = 300;
+    private static final String WORD = "the content of a store";
+    private static final MemberKey GIVER = new MemberKey();
+    private static final MemberKey TAKER = new MemberKey();
+
+    @TempDir
+    private Path home;
+
+    private StreamTask source;
+    private SnapshotServer server;
+    private SnapshotFolder folder;
+    /// What came over the line in the last call.
+    private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+
+    private StreamTask task(String instance) {
+        return new Bench(home.resolve(instance).toFile()).task(new Topology().addSource("in", "a")
+                .addProcessor("none", Idle::new, "in")
+                .addStateStore(Stores.keyValueStoreBuilder(
+                        Stores.persistentKeyValueStore("s"), Serdes.Integer(), Serdes.String()), "none"));
+    }
+
+    private static final class Idle implements Processor<Object, Object, Void, Void> {
+        @Override
+        public void process(Record<Object, Object> record) {}
+    }
+
+    @SuppressWarnings("unchecked")
+    private static KeyValueStore<Integer, String> store(StreamTask task) {
+        return (KeyValueStore<Integer, String>) task.stateStores().get("s");
+    }
+
+    private static String value(int key) {
+        byte[] noise = new byte[500];
+        new Random(key).nextBytes(noise);
+        return WORD + HexFormat.of().formatHex(noise);
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        source = task("giver");
+        source.activate(0);
+        for (int key = 0; key < KEYS; key++) store(source).put(key, value(key));
+        source.logged(Map.of(CHANGELOG, KEYS - 1L));
+        store(source).put(0, "not committed");
+        server = new SnapshotServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), GIVER, false, -1);
+        server.serve("snapshots", new SnapshotSource() {
+            @Override
+            public boolean isMember(String key) {
+                return key.equals(TAKER.text());
+            }
+
+            @Override
+            public List<OpenStore> stores(TaskId task) {
+                return List.of(new OpenStore("s", source.files().get("s"), CHANGELOG, "id"));
+            }
+        }, new SnapshotFolder(home.resolve("giver")));
+        folder = new SnapshotFolder(home.resolve("taker"));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        server.close();
+        source.close(false);
+        new SnapshotFolder(home.resolve("giver")).close();
+        assertFalse(Files.exists(home.resolve("giver").resolve(SnapshotFolder.NAME)), "snapshots are left behind");
+    }
+
+    /// One call, through a relay that ends the line or spoils a byte when so many have come.
+    private SnapshotOffer fetch(MemberKey own, boolean isPrivate, long faultAt, boolean spoils) throws Exception {
+        heard.reset();
+        Thread relay = null;
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                SnapshotFetch fetch = new SnapshotFetch()) {
+            relay = Thread.ofPlatform().start(() -> relay(listener, faultAt, spoils));
+            SnapshotOffer offer =
+                    fetch.ask((InetSocketAddress) listener.getLocalSocketAddress(), own, GIVER.text(), isPrivate, TASK);
+            fetch.take(offer, folder.incoming(TASK), _ -> { });
+            return offer;
+        } finally {
+            if (relay != null) relay.join();
+        }
+    }
+
+    private void relay(ServerSocket listener, long faultAt, boolean spoils) {
+        try (Socket near = listener.accept(); Socket far = new Socket(InetAddress.getLoopbackAddress(),
+                server.port())) {
+            near.setTcpNoDelay(true);
+            far.setTcpNoDelay(true);
+            Thread.ofPlatform().start(() -> {
+                try (far) {
+                    near.getInputStream().transferTo(far.getOutputStream());
+                } catch (IOException _) {
+                    // The line has ended.
+                }
+            });
+            InputStream in = far.getInputStream();
+            byte[] piece = new byte[8_192];
+            for (int count; (count = in.read(piece)) >= 0; ) {
+                long at = faultAt - heard.size();
+                boolean isHit = at >= 0 && at < count;
+                if (isHit && spoils) piece[(int) at] ^= 1;
+                heard.write(piece, 0, count);
+                near.getOutputStream().write(piece, 0, isHit && !spoils ? (int) at : count);
+                if (isHit && !spoils) return;
+            }
+        } catch (IOException _) {
+            // The line has ended.
+        }
+    }
+
+    private void mustBeWhole() {
+        StreamTask copy = task("taker");
+        assertEquals(KEYS - 1, copy.changelogs().getFirst().lastOffset());
+        for (int key = 0; key < KEYS; key++) assertEquals(value(key), store(copy).get(key));
+        copy.close(true);
+    }
+
+    @Test
+    void aLineThatBreaksAnywhereGoesOnWhereItWas() throws Exception {
+        Random random = new Random(1);
+        long sent = 0;
+        int breaks = 0;
+        SnapshotOffer offer = null;
+        // First within the greeting and the offer, then within the files.
+        for (long faultAt = 0; offer == null; faultAt += random.nextInt(faultAt < 400 ? 150 : 20_000)) {
+            try {
+                offer = fetch(TAKER, random.nextBoolean() && faultAt < 400, faultAt, false);
+            } catch (IOException _) {
+                breaks++;
+            }
+            sent += Math.min(faultAt, heard.size());
+        }
+        assertTrue(breaks > 8, "breaks: " + breaks);
+        assertTrue(sent < offer.bytes() + breaks * 5_000L, sent + " were sent for " + offer.bytes());
+        folder.sync(TASK, folder.install(TASK, offer));
+        folder.recover(List.of(TASK));
+        mustBeWhole();
+    }
+
+    @Test
+    void whatIsSpoiledOnTheLineOrOnTheDiskIsFetchedAgain() throws Exception {
+        assertThrows(IOException.class, () -> fetch(TAKER, false, 100_000, true));
+        assertThrows(IOException.class, () -> fetch(TAKER, true, 100_000, true));
+        SnapshotOffer offer = fetch(TAKER, false, -1, false);
+        Path table = offer.stores().getFirst().files().stream().filter(each -> each.bytes() > 100_000)
+                .map(each -> folder.incoming(TASK).resolve("rocksdb/s").resolve(each.path())).findFirst().orElseThrow();
+        byte[] right = Files.readAllBytes(table);
+        byte[] spoiled = right.clone();
+        spoiled[50_000] ^= 1;
+        Files.write(table, spoiled);
+        Path stray = Files.write(table.resolveSibling("000099.log"), spoiled);
+
+        offer = fetch(TAKER, true, -1, false);
+
+        assertArrayEquals(right, Files.readAllBytes(table));
+        assertFalse(Files.exists(stray));
+        assertFalse(heard.toString(StandardCharsets.ISO_8859_1).contains(WORD), "others can read it");
+        folder.install(TASK, offer);
+        mustBeWhole();
+    }
+
+    @Test
+    void aStoreThatMayNotHaveReachedTheDiskIsDeletedAtTheNextStart() throws Exception {
+        folder.install(TASK, fetch(TAKER, false, -1, false));
+
+        folder.recover(List.of(TASK));
+
+        StreamTask copy = task("taker");
+        assertEquals(-1, copy.changelogs().getFirst().lastOffset());
+        copy.close(true);
+    }
+
+    @Test
+    void oneWhoIsNoMemberGetsNothing() {
+        String said = assertThrows(IOException.class, () -> fetch(new MemberKey(), false, -1, false)).getMessage();
+        assertTrue(said.contains("member of the group"), said);
+        assertEquals(1, heard.size());
+    }
+
+    @Test
+    void anOfferNamesNoFileOutsideOfItsStore() {
+        for (String path : List.of("../x", "/x", "a/../../x", "")) {
+            var offer = new SnapshotOffer(List.of(
+                    new SnapshotOffer.Store("s", "s", "id", 0, List.of(new SnapshotOffer.File(path, 1)))));
+            assertThrows(IOException.class, () -> SnapshotOffer.read(offer.write()), path);
+        }
+    }
+
+    @Test
+    void whatIsSentKeepsToItsRate() {
+        ByteAllowance allowance = new ByteAllowance(1_000, 0);
+        assertEquals(100_000_000, allowance.take(100, 0));
+        assertEquals(200_000_000, allowance.take(100, 0));
+        assertTrue(allowance.take(1_000, 60_000_000_000L) > 900_000_000, "a pause is not saved up");
+    }
+}

@@ -1,0 +1,296 @@
+package moldau.streams.engine.task;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.streams.StreamsConfig;
+import moldau.streams.Topology;
+import moldau.streams.engine.store.Trees;
+import moldau.streams.kstream.Windowed;
+import moldau.streams.kstream.internals.SessionWindow;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.api.ContextualProcessor;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.KeyValueStore;
+import moldau.streams.state.SessionStore;
+import moldau.streams.state.StoreBuilder;
+import moldau.streams.state.Stores;
+import moldau.streams.state.VersionedKeyValueStore;
+import moldau.streams.state.WindowStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Random programs on the four kinds of stores on disk, killed at every step of a commit and of a restore. A kill is a
+/// copy of the files as the system has them at that moment; one in the middle of a write has some of its bytes in each
+/// database. Whoever goes on from there has what a new task makes of the whole changelog. More: `-Dstreams.kills=N`.
+class KilledStoresTest {
+    private static final int KILLS = Integer.getInteger("streams.kills", 12);
+    private static final int KILLS_PER_PROGRAM = 6;
+    private static final int KEYS = 8;
+    private static final Duration RETENTION = Duration.ofMinutes(2);
+    private static final int LATE_MS = 50_000;
+
+    @TempDir
+    private Path home;
+
+    private enum Step {
+        PROCESSED,
+        CACHES_FLUSHED,
+        CHANGELOG_COMMITTED,
+        STORES_WRITING,
+        STORES_WRITTEN,
+        /// No kill: another instance goes on from a snapshot.
+        SNAPSHOT
+    }
+
+    private static Topology topology(boolean isCached) {
+        Topology topology = new Topology().addSource("in", "a").addProcessor("any", AnyChanges::new, "in");
+        for (StoreBuilder<?> each : List.of(
+                Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("keys"), null, null),
+                Stores.windowStoreBuilder(
+                        Stores.persistentWindowStore("windows", RETENTION, Duration.ofSeconds(10), false), null, null),
+                Stores.sessionStoreBuilder(Stores.persistentSessionStore("sessions", RETENTION), null, null))) {
+            if (isCached) each.withCachingEnabled();
+            topology.addStateStore(each, "any");
+        }
+        return topology.addStateStore(Stores.versionedKeyValueStoreBuilder(
+                Stores.persistentVersionedKeyValueStore("versions", RETENTION), null, null), "any");
+    }
+
+    /// Takes the value of a record as the seed of what it does.
+    private static final class AnyChanges extends ContextualProcessor<String, String, Void, Void> {
+        @Override
+        public void process(Record<String, String> record) {
+            Random random = new Random(Long.parseLong(record.value()));
+            KeyValueStore<String, String> keys = context().getStateStore("keys");
+            WindowStore<String, String> windows = context().getStateStore("windows");
+            SessionStore<String, String> sessions = context().getStateStore("sessions");
+            VersionedKeyValueStore<String, String> versions = context().getStateStore("versions");
+            for (int left = random.nextInt(6); left >= 0; left--) {
+                String key = "k" + random.nextInt(KEYS);
+                String value = random.nextInt(4) == 0 ? null : "v" + random.nextInt(1_000);
+                long time = (record.timestamp() - random.nextInt(LATE_MS)) / 10_000 * 10_000;
+                switch (random.nextInt(4)) {
+                    case 0 -> keys.put(key, value);
+                    case 1 -> windows.put(key, value, time);
+                    case 2 -> sessions.put(new Windowed<>(key, new SessionWindow(time, time)), value);
+                    default -> versions.put(key, value, time);
+                }
+            }
+        }
+    }
+
+    @Test
+    void theStateIsTheFoldOfTheChangelog() throws IOException {
+        for (int seed = 0; seed < KILLS / KILLS_PER_PROGRAM; seed++) {
+            Program program = new Program(seed);
+            for (int kill = 0; kill < KILLS_PER_PROGRAM; kill++) program.work(Step.values()[(seed + kill) % 6]);
+            program.task.close(true);
+            Trees.delete(home.resolve("" + seed));
+        }
+    }
+
+    private final class Program {
+        private final int seed;
+        private final Random random;
+        private final boolean isExactlyOnce;
+        private final boolean isCached;
+        private final List<ConsumerRecord<byte[], byte[]>> changelog = new ArrayList<>();
+        private int directories;
+        private long nowMs = 1_000_000;
+        private Path directory;
+        private Bench bench;
+        private StreamTask task;
+        /// How much of the changelog is committed, and how much of that the stores have written.
+        private int committed;
+        private int written;
+
+        Program(int seed) {
+            this.seed = seed;
+            random = new Random(seed * 7919L);
+            isExactlyOnce = seed % 2 == 0;
+            isCached = random.nextBoolean();
+            open(fresh());
+            task.activate(0);
+        }
+
+        private Path fresh() {
+            return home.resolve("" + seed).resolve("" + directories++);
+        }
+
+        private void open(Path at) {
+            directory = at;
+            bench = new Bench(at.toFile());
+            if (isExactlyOnce) bench.with(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
+            bench.logged.addAll(changelog);
+            task = bench.task(topology(isCached));
+        }
+
+        void work(Step last) throws IOException {
+            for (int left = random.nextInt(3); left > 0; left--) commit(null);
+            Path image = commit(last);
+            // Without transactions, some of what was sent since has arrived.
+            int arrived = isExactlyOnce ? committed : committed + random.nextInt(bench.logged.size() - committed + 1);
+            changelog.clear();
+            changelog.addAll(bench.logged.subList(0, arrived));
+            committed = arrived;
+            task.close(false);
+            String what = "program " + seed + " after " + last;
+            open(image);
+            for (StreamTask.ChangelogState each : task.changelogs()) {
+                assertTrue(tail(each).stream().allMatch(record -> record.offset() >= written),
+                        what + " reads again what " + each.store() + " had committed");
+            }
+            if (random.nextBoolean()) killWhileRestoring();
+            restore(task, Integer.MAX_VALUE);
+            task.checkpoint();
+            written = committed;
+            StreamTask folded = new Bench(fresh().toFile()).task(topology(false));
+            restore(folded, Integer.MAX_VALUE);
+            assertEquals(content(folded), content(task), what);
+            folded.close(false);
+            task.activate(0);
+        }
+
+        /// @return the files after a kill at that step; null if there is none
+        private Path commit(Step last) throws IOException {
+            for (int left = random.nextInt(12); left >= 0; left--) {
+                nowMs += random.nextInt(random.nextInt(15) == 0 ? 150_000 : 5_000);
+                bench.add(task, "a", "" + random.nextLong(), nowMs);
+                assertTrue(task.process(0));
+            }
+            if (last == Step.PROCESSED) return copy();
+            task.prepareCommit();
+            if (last == Step.CACHES_FLUSHED) return copy();
+            if (last == Step.SNAPSHOT) return snapshot();
+            committed = bench.logged.size();
+            if (last == Step.CHANGELOG_COMMITTED) return copy();
+            Path before = last == Step.STORES_WRITING ? copy() : null;
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            for (var each : bench.logged) offsets.put(new TopicPartition(each.topic(), 0), each.offset());
+            task.logged(offsets);
+            task.committed();
+            if (before != null) return torn(before);
+            written = committed;
+            return last == null ? null : copy();
+        }
+
+        private void killWhileRestoring() throws IOException {
+            restore(task, 1 + random.nextInt(5));
+            Path image = copy();
+            task.close(false);
+            open(image);
+        }
+
+        private List<ConsumerRecord<byte[], byte[]>> tail(StreamTask.ChangelogState state) {
+            return changelog.stream().filter(each -> each.topic().equals(state.changelog().topic())
+                    && each.offset() > state.lastOffset()).toList();
+        }
+
+        private void restore(StreamTask which, int most) {
+            for (StreamTask.ChangelogState each : which.changelogs()) {
+                which.restore(each.store(), tail(each).stream().limit(most).toList());
+            }
+        }
+
+        private Path copy() throws IOException {
+            Path to = fresh();
+            for (Path each : files(directory)) {
+                Files.createDirectories(to.resolve(each).getParent());
+                Files.copy(directory.resolve(each), to.resolve(each));
+            }
+            return to;
+        }
+
+        /// Adds to each log of an earlier copy none, some or all of what has been written to it since.
+        private Path torn(Path before) throws IOException {
+            for (Path each : files(before)) {
+                if (!each.toString().endsWith(".log") || !Files.exists(directory.resolve(each))) continue;
+                byte[] now = Files.readAllBytes(directory.resolve(each));
+                int from = (int) Files.size(before.resolve(each));
+                int to = random.nextBoolean() ? now.length : from + random.nextInt(now.length - from + 1);
+                Files.write(before.resolve(each), Arrays.copyOfRange(now, from, to), StandardOpenOption.APPEND);
+            }
+            return before;
+        }
+
+        private Path snapshot() throws IOException {
+            Path to = fresh();
+            for (var each : task.files().values()) {
+                Path store = to.resolve(directory.relativize(each.directory()));
+                Files.createDirectories(store.getParent());
+                each.snapshot(store);
+            }
+            return to;
+        }
+
+        /// All that the stores promise to have: what has expired may be there or not.
+        @SuppressWarnings("unchecked")
+        private List<String> content(StreamTask of) {
+            Map<String, StateStore> stores = of.stateStores();
+            long from = nowMs - RETENTION.toMillis() + 1;
+            List<String> all = new ArrayList<>();
+            try (var keys = ((KeyValueStore<String, String>) stores.get("keys")).all();
+                    var windows = ((WindowStore<String, String>) stores.get("windows")).all();
+                    var sessions = ((SessionStore<String, String>) stores.get("sessions")).fetch("k0", "k9")) {
+                keys.forEachRemaining(each -> all.add("key " + each));
+                windows.forEachRemaining(each -> all.add(each.key.window().start() < from ? "" : "window " + each));
+                sessions.forEachRemaining(each -> all.add(each.key.window().end() < from ? "" : "session " + each));
+            }
+            var versions = (VersionedKeyValueStore<String, String>) stores.get("versions");
+            for (int key = 0; key < KEYS; key++) {
+                for (long at = from; at <= nowMs; at += 10_000) all.add(key + " " + versions.get("k" + key, at));
+            }
+            all.removeIf(String::isEmpty);
+            return all;
+        }
+    }
+
+    private static List<Path> files(Path tree) throws IOException {
+        try (Stream<Path> all = Files.walk(tree)) {
+            return all.filter(Files::isRegularFile).map(tree::relativize).toList();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void whatIsTooMuchToWaitIsWrittenAndTrustedOnlyAfterItsCommit() {
+        for (boolean isCommitted : new boolean[] {false, true}) {
+            Bench bench = new Bench(home.resolve("" + isCommitted).toFile())
+                    .with(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2)
+                    .with(StreamsConfig.STATESTORE_UNCOMMITTED_MAX_BYTES_CONFIG, 1);
+            Topology topology = new Topology().addSource("in", "a").addProcessor("any", AnyChanges::new, "in")
+                    .addStateStore(Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("keys"), null, null),
+                            "any");
+            StreamTask task = bench.task(topology);
+            task.activate(0);
+            var keys = (KeyValueStore<String, String>) task.stateStores().get("keys");
+            String large = "x".repeat(1 << 20);
+            for (int i = 0; i < 10; i++) keys.put("k" + i, large);
+            assertTrue(task.uncommittedBytes() < 4 << 20, "bounded");
+            if (isCommitted) task.logged(Map.of(new TopicPartition("app-keys-changelog", 0), 9L));
+            assertEquals(isCommitted, task.hasOnlyCommitted());
+            task.close(false);
+
+            StreamTask again = bench.task(topology);
+            assertEquals(isCommitted ? 9 : -1, again.changelogs().getFirst().lastOffset());
+            assertEquals(isCommitted ? large : null,
+                    ((KeyValueStore<String, String>) again.stateStores().get("keys")).get("k0"));
+            again.close(false);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package moldau.trials.streams;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.cli.Main;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.streams.KafkaStreams;
+import moldau.streams.TaskMetadata;
+import moldau.streams.processor.StandbyUpdateListener;
+import moldau.streams.processor.StateRestoreListener;
+import moldau.streams.processor.TaskId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// State on disk goes to new instances as snapshots, and instances that are closed hand their tasks over.
+@Tag("long")
+class MovingStateTest {
+    private static final String CHANGELOG = "moving-counts-changelog";
+    private static final int KEYS = 2_000;
+
+    @TempDir
+    Path home;
+
+    private Lab lab;
+    private int rounds;
+    /// Records that instances have read from changelogs.
+    private final LongAdder replayed = new LongAdder();
+
+    @BeforeEach
+    void start() {
+        lab = Lab.ours(home);
+        lab.create("in", 4);
+        lab.create("out", 1);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        lab.close();
+    }
+
+    private KafkaStreams instance(String name, String... more) {
+        Properties settings = lab.settings("moving", name);
+        settings.putAll(Map.of("processing.guarantee", "exactly_once_v2", "acceptable.recovery.lag", "50",
+                "moldau.snapshot.port", "0", "moldau.snapshot.host", "127.0.0.1"));
+        for (String each : more) settings.put(each.split("=")[0], each.split("=")[1]);
+        KafkaStreams streams = new KafkaStreams(CountedWords.ours(true), settings);
+        streams.setGlobalStateRestoreListener(new Counting());
+        streams.setStandbyUpdateListener(new Counting());
+        streams.start();
+        return streams;
+    }
+
+    private final class Counting implements StateRestoreListener, StandbyUpdateListener {
+        @Override
+        public void onBatchRestored(TopicPartition changelog, String store, long last, long count) {
+            replayed.add(count);
+        }
+
+        @Override
+        public void onBatchLoaded(TopicPartition changelog, String store, TaskId task, long last, long count,
+                long end) {
+            replayed.add(count);
+        }
+
+        @Override
+        public void onRestoreStart(TopicPartition changelog, String store, long first, long end) {}
+
+        @Override
+        public void onRestoreEnd(TopicPartition changelog, String store, long total) {}
+
+        @Override
+        public void onUpdateStart(TopicPartition changelog, String store, long first) {}
+
+        @Override
+        public void onUpdateSuspended(TopicPartition changelog, String store, long at, long end, SuspendReason why) {}
+    }
+
+    private void write() {
+        lab.write("in", IntStream.range(0, KEYS).mapToObj(key -> "k" + key + "=x").toArray(String[]::new));
+        rounds++;
+    }
+
+    /// Waits for all results, which count each key up by one.
+    private void mustHaveCountedOnce() {
+        Map<String, Integer> counts = new HashMap<>();
+        for (String each : lab.read("out", rounds * KEYS)) {
+            assertEquals(counts.merge(each.split("=")[0], 1, Integer::sum), Integer.parseInt(each.split("=")[1]), each);
+        }
+    }
+
+    private static Set<TaskId> tasks(KafkaStreams streams) {
+        if (streams.state() != KafkaStreams.State.RUNNING) return Set.of();
+        return streams.metadataForLocalThreads().stream().flatMap(each -> each.activeTasks().stream())
+                .map(TaskMetadata::taskId).collect(Collectors.toSet());
+    }
+
+    private String describe() {
+        var out = new ByteArrayOutputStream();
+        var printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+        Main.run(new Terminal(new ByteArrayInputStream(new byte[0]), printed, printed,
+                Map.of("MOLDAU_BROKERS", lab.address()), false, false, false),
+                List.of("stream", "describe", "moving"));
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aDeploymentCopiesStateAndGivesTasksBack() throws Exception {
+        write();
+        try (KafkaStreams one = instance("one", "moldau.snapshot.bytes.per.second=15000")) {
+            mustHaveCountedOnce();
+            Set<TaskId> had;
+            try (KafkaStreams two = instance("two")) {
+                String move = "(?s).*MOVES.*\n0_\\d +\\S+ +\\S+ +[\\d.]+ \\w+ of [\\d.]+ \\w+ +\\d+ s\n.*";
+                Lab.until("shown", () -> describe().matches(move));
+                Lab.until("shared", () -> tasks(one).size() == 2 && tasks(two).size() == 2);
+                assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
+                had = tasks(two);
+                write();
+                mustHaveCountedOnce();
+                write();
+            }
+            assertEquals(4, one.metadataForLocalThreads().iterator().next().activeTasks().size(), "not handed over");
+            write();
+            mustHaveCountedOnce();
+            try (KafkaStreams again = instance("two")) {
+                Lab.until("given back", () -> tasks(again).equals(had));
+                write();
+                mustHaveCountedOnce();
+            }
+        }
+        assertFalse(Files.exists(home.resolve("state-one/moving/moldau-snapshots")));
+    }
+
+    @Test
+    void stateOfAChangelogThatWasMadeAnewIsNeitherTakenNorKept() throws Exception {
+        write();
+        try (KafkaStreams one = instance("one", "processing.guarantee=at_least_once")) {
+            mustHaveCountedOnce();
+            lab.admin().deleteTopic(CHANGELOG);
+            lab.admin().createTopic(new Admin.NewTopic(CHANGELOG, 4, (short) 1, Map.of()), false);
+            // It grows longer than the one before, so that no offset gives it away.
+            lab.write(CHANGELOG, IntStream.range(0, 2 * KEYS).mapToObj(key -> "k" + key + "=\0\0\0\0\0\0\0\7")
+                    .toArray(String[]::new));
+            try (KafkaStreams two = instance("two", "processing.guarantee=at_least_once")) {
+                Lab.until("shared", () -> tasks(one).size() == 2 && tasks(two).size() == 2);
+                assertTrue(replayed.sum() > KEYS * 0.8, "a snapshot of the former topic was taken");
+            }
+        }
+        write();
+        try (KafkaStreams _ = instance("one", "processing.guarantee=at_least_once")) {
+            List<String> results = lab.read("out", 2 * KEYS).subList(KEYS, 2 * KEYS);
+            assertEquals(Set.of("8"), results.stream().map(each -> each.split("=")[1]).collect(Collectors.toSet()));
+        }
+    }
+}
