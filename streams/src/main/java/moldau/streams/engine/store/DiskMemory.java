@@ -8,13 +8,20 @@ import moldau.client.common.config.ConfigException;
 import moldau.streams.StreamsSettings;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What all databases of a process take together, if `moldau.state.memory.max.bytes` bounds it: one cache of blocks,
-/// indexes and filters, to which memtables are charged. These may have half of it.
+/// indexes and filters, to which memtables are charged. These may have half of it. What a database takes just by being
+/// open cannot be charged, so room is left for that beside the cache.
 ///
 /// RocksDB by itself flushes only a database that is being written to. Memtables of idle ones would stay, and leave
 /// the others no room, so writers look at all of them now and then.
 final class DiskMemory {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMemory.class);
+    /// What an open database takes beside the cache, roughly; and the most that is left for all.
+    private static final long BASE_BYTES = 256 << 10;
+    private static final long BASES_BYTES_MAX = 256 << 20;
     /// RocksDB does not work with less.
     private static final long BYTES_MIN = 1 << 20;
     /// Of the cache, for indexes and filters: each search needs them.
@@ -28,13 +35,17 @@ final class DiskMemory {
     private final org.rocksdb.Cache blocks;
     private final WriteBufferManager buffers;
     private final AtomicLong writtenBytes = new AtomicLong();
+    private final long usersMax;
     private int users;
+    private boolean hasWarned;
     private boolean isClosed;
 
     private record Held(DiskBase base, long bytes) {}
 
     private DiskMemory(MemoryShares shares) {
-        long bytesMax = Math.max(BYTES_MIN, shares.disk());
+        long basesBytes = Math.min(BASES_BYTES_MAX, shares.disk() / 2);
+        long bytesMax = Math.max(BYTES_MIN, shares.disk() - basesBytes);
+        this.usersMax = basesBytes / BASE_BYTES;
         this.bound = shares.bytesMax();
         this.memtableBytesMax = bytesMax / 2;
         this.blocks = new LRUCache(bytesMax, -1, false, INDEX_SHARE);
@@ -52,9 +63,17 @@ final class DiskMemory {
                 throw new ConfigException(StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), shares.bytesMax(),
                         "it bounds the whole process, where " + shared.bound + " is in force");
             }
-            shared.users++;
+            if (++shared.users > shared.usersMax) shared.warn();
             return shared;
         }
+    }
+
+    private void warn() {
+        if (hasWarned) return;
+        hasWarned = true;
+        LOG.warn("{}={} has room for {} open databases, one for each store, partition and segment of time. Each one"
+                + " more takes about {} KB beyond it. Raise it, or spread the tasks over more instances.",
+                StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), bound, usersMax, BASE_BYTES >> 10);
     }
 
     void leave() {

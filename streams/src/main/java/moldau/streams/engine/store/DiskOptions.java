@@ -27,7 +27,7 @@ final class DiskOptions {
     /// For a family that has a few entries, and for each under a bound: a memtable grows by so much.
     private static final long SMALL_STEP_BYTES = 16 << 10;
     /// Under a bound, as what each database takes however little it has counts hundreds of times.
-    private static final long FILE_BUFFER_BYTES = 64 << 10;
+    private static final long FILE_BUFFER_BYTES = 16 << 10;
     private static final long READ_AHEAD_BYTES = 128 << 10;
     /// Under a bound: the parts of all memtables that one may be, and that its filter is.
     private static final int MEMTABLES_MIN = 4;

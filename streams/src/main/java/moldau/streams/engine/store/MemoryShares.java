@@ -26,7 +26,7 @@ public record MemoryShares(long bytesMax, long heapBytesMax) {
         return isBounded() ? onHeap() / 8 * eighths : Long.MAX_VALUE;
     }
 
-    /// Blocks, indexes, filters and memtables.
+    /// All that RocksDB takes.
     long disk() {
         return isBounded() ? bytesMax - onHeap() : Long.MAX_VALUE;
     }
