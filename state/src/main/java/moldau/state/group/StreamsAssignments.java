@@ -82,6 +82,7 @@ final class StreamsAssignments {
         StreamsGroup.Presence presence = group.presence(beat.member());
         presence.sessionEndMs = beat.caller().nowMs() + beat.limits().sessionTimeoutMs();
         alarms.watch(group, presence.sessionEndMs);
+        if (beat.request().activeTasks() != null) presence.claimed = beat.owned();
         if (beat.request().taskOffsets() != null) presence.offsets = beat.request().taskOffsets();
         if (beat.request().taskEndOffsets() != null) presence.endOffsets = beat.request().taskEndOffsets();
         if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
@@ -140,13 +141,13 @@ final class StreamsAssignments {
             answer = answer.withTaskOffsetIntervalMs(beat.limits().taskOffsetIntervalMs())
                     .withAcceptableRecoveryLag(beat.limits().acceptableLag());
         }
-        // Who is in an earlier epoch, or has never claimed the tasks that it was told, may have missed an answer.
-        TaskRoles owned = beat.owned();
+        // Who is in an earlier epoch, or is slow to claim the tasks that it was told, may have missed an answer.
         StreamsGroup.Presence presence = group.presence(beat.member());
-        if (before.assigned().equals(owned)) presence.hasHeard = true;
+        boolean isBehind = presence.claimed != null && !presence.claimed.equals(now.assigned())
+                && beat.caller().nowMs() >= presence.remindMs;
         if (beat.joins() || !now.assigned().equals(before.assigned()) || beat.request().memberEpoch() != before.epoch()
-                || owned != null && !presence.hasHeard) {
-            presence.hasHeard = false;
+                || isBehind) {
+            presence.remindMs = beat.caller().nowMs() + beat.limits().heartbeatIntervalMs();
             answer = answer.withActiveTasks(rows(now.assigned().active()))
                     .withStandbyTasks(rows(now.assigned().standby())).withWarmupTasks(rows(now.assigned().warmup()));
         }

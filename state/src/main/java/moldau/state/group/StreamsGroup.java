@@ -62,8 +62,10 @@ final class StreamsGroup implements Group {
         long sessionEndMs = Machine.NEVER;
         /// When it has to have given up the tasks that it is to give up.
         long revokeEndMs = Machine.NEVER;
-        /// Whether it has claimed the very tasks that it was told last.
-        boolean hasHeard;
+        /// The tasks that it said last it has; null if it has not said so to this leader.
+        TaskRoles claimed;
+        /// When it is told its tasks again, unless it has claimed them.
+        long remindMs = Long.MIN_VALUE;
         List<TaskOffset> offsets = List.of();
         List<TaskOffset> endOffsets = List.of();
 

@@ -1,5 +1,6 @@
 package moldau.state.group;
 
+import moldau.state.streams.TaskStanding;
 import static moldau.state.group.StreamsThread.internal;
 import static moldau.state.group.StreamsThread.reading;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -134,13 +135,29 @@ class StreamsGroupTest {
 
     @Test
     void aCopyStaysOpenUntilItsTaskIsFree() {
-        stage.streamsLimits = new StreamsLimits(45_000, 5_000, 0, 0, 1, 9, List.of(), 60_000, 0);
-        settle(a, b);
-        Set<GroupTask> stateful = Set.of(new GroupTask("1", 0), new GroupTask("1", 1), new GroupTask("1", 2));
-        assertTrue(a.held.all().containsAll(stateful) && b.held.all().containsAll(stateful));
-        a.send(a.request().withMemberEpoch(-1));
+        Set<GroupTask> task = Set.of(new GroupTask("1", 0));
+        var copy = new TaskRoles(Set.of(), task, Set.of());
+        var runs = new TaskRoles(task, Set.of(), Set.of());
+        var free = new TaskStanding.Others(Set.of(), Set.of());
+        TaskStanding waiting = TaskStanding.NEW.towards(copy, 2, TaskRoles.NONE, free)
+                .towards(runs, 3, copy, new TaskStanding.Others(task, Set.of()));
+        assertEquals(copy, waiting.assigned());
+        TaskStanding running = waiting.towards(runs, 3, copy, free);
+        assertEquals(runs, running.assigned());
+        assertEquals(copy, running.towards(copy, 4, runs, free).assigned());
+    }
+
+    @Test
+    void whoHasMissedItsTasksIsToldThemAgain() {
+        settle(a);
         b.beat();
-        assertTrue(b.told.active().containsAll(stateful));
+        a.beat();
+        a.obey();
+        a.beat();
+        b.send(b.request());
+        assertEquals(TaskRoles.NONE, b.told);
+        settle(a, b);
+        assertEquals(3, b.held.active().size());
     }
 
     @Test
