@@ -18,6 +18,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
+import moldau.cli.race.RaceCommand;
 import moldau.cli.server.HistoryCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerRenew;
@@ -63,6 +64,7 @@ final class Commands {
             "history",
             "user add ls rm",
             "demo analytics",
+            "race",
             "migrate imports",
             "completion bash zsh fish",
             "help",
@@ -110,6 +112,7 @@ final class Commands {
 
             moldau run FILE.java      a program in one file, with our client and Streams at hand
             moldau demo analytics     a site whose visitors are counted live, on a page
+            moldau race               the same loads on Moldau and on Apache Kafka, here; --quick
 
             moldau migrate imports DIR  sources for Kafka's libraries become sources for ours
             moldau completion bash      for your shell, or zsh, fish: source <(moldau completion bash)
@@ -160,6 +163,7 @@ final class Commands {
             case "quorum" -> QuorumCommand.run(terminal, rest);
             case "cluster" -> ClusterCommand.run(terminal, rest);
             case "demo" -> DemoCommand.run(terminal, rest);
+            case "race" -> RaceCommand.run(terminal, rest);
             case "migrate" -> MigrateCommand.run(terminal, rest);
             case "completion" -> Completion.script(terminal, rest);
             case "complete" -> Completion.complete(terminal, rest);

@@ -14,7 +14,7 @@ public final class Launcher {
     private Launcher() {}
 
     /// The launcher we were started by, or Java as this process has it.
-    static List<String> command() {
+    public static List<String> command() {
         String home = System.getenv("MOLDAU_HOME");
         if (home != null && Files.isExecutable(Path.of(home, "moldau"))) return List.of(home + "/moldau");
         return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms32m", "-Xmx256m",

@@ -39,6 +39,11 @@ public final class MigrateCommand {
         this.isDryRun = isDryRun;
     }
 
+    /// A source for Kafka's libraries as one for ours.
+    public static String migrated(String source) {
+        return Rewritten.of(source).text();
+    }
+
     public static int run(Terminal terminal, List<String> words) {
         String what = words.isEmpty() ? "" : words.getFirst();
         if (!what.equals("imports")) throw Failure.unknownVerb("moldau migrate", what, List.of("imports"));

@@ -1,0 +1,95 @@
+package moldau.cli.race;
+
+import java.util.List;
+
+/// One line of the race: a load, what is exchanged between the two sides, and what is measured.
+///
+/// @param id by which `--only` names it
+/// @param count of records, requests or whatever `unit` counts, in a round of a quick race
+/// @param load its kind and what it is told, as `KafkaLoads` takes them
+record Heat(String id, Rival rival, String name, Unit unit, int count, List<String> load) {
+    /// What stands in the place of ours on the other side. All else is the same.
+    enum Rival {
+        /// Apache's client works against either broker.
+        BROKER("Broker", "Apache Kafka"),
+        /// Each broker has the client that its users have.
+        RABBIT("Broker beside RabbitMQ", "RabbitMQ"),
+        /// Either library works against our broker.
+        CLIENT("Client", "kafka-clients"),
+        STREAMS("Streams", "Kafka Streams");
+
+        final String section;
+        final String peer;
+
+        Rival(String section, String peer) {
+            this.section = section;
+            this.peer = peer;
+        }
+    }
+
+    enum Unit {
+        RECORD("µs of CPU a record", 1e3),
+        REQUEST("µs of CPU a request", 1e3),
+        JOB("µs of CPU a job", 1e3),
+        TRANSACTION("ms of CPU a transaction", 1e6),
+        PARTITION("ms of CPU a partition", 1e6),
+        /// The load measures this itself.
+        P99("ms, 99th percentile", Double.NaN);
+
+        final String text;
+        final double nanos;
+
+        Unit(String text, double nanos) {
+            this.text = text;
+            this.nanos = nanos;
+        }
+    }
+
+    /// Among the words of a load: it takes the listener with TLS.
+    static final String TLS = "security.protocol=SSL";
+
+    private static final String KB = "bytes=1024 partitions=6";
+    private static final String SMALL = "bytes=100 partitions=6 keys=yes";
+    private static final String JOBS = "bytes=1024 partitions=1";
+
+    static final List<Heat> ALL = List.of(
+            of("broker-produce-16k", Rival.BROKER, "produce 1 KB records in batches of 16 KB", Unit.RECORD, 100_000,
+                    "produce " + KB),
+            of("broker-produce-256k", Rival.BROKER, "the same in batches of 256 KB", Unit.RECORD, 200_000,
+                    "produce batch.size=262144 linger.ms=20 " + KB),
+            of("broker-fetch", Rival.BROKER, "fetch 1 KB records, 1 MB a partition", Unit.RECORD, 600_000,
+                    "consume stored=100000 " + KB),
+            of("broker-ping-pong", Rival.BROKER, "ping-pong of 100 B, 16 producers", Unit.REQUEST, 10_000,
+                    "ping-pong bytes=100 producers=16"),
+            of("broker-tls-produce", Rival.BROKER, "produce with TLS, batches of 16 KB", Unit.RECORD, 60_000,
+                    "produce " + KB + " " + TLS),
+            of("broker-tls-fetch", Rival.BROKER, "fetch with TLS", Unit.RECORD, 200_000,
+                    "consume stored=50000 " + KB + " " + TLS),
+            of("broker-transactions", Rival.BROKER, "transactions over 10 partitions", Unit.TRANSACTION, 200,
+                    "transact bytes=100 partitions=10"),
+            of("broker-queue", Rival.BROKER, "a queue of 1 KB jobs, as a share group", Unit.JOB, 50_000,
+                    "queue " + JOBS),
+            of("broker-latency", Rival.BROKER, "producer to consumer, 1,000 records/s", Unit.P99, 1000, "latency"),
+            of("rabbit-queue", Rival.RABBIT, "the same queue beside a quorum queue", Unit.JOB, 20_000,
+                    "queue " + JOBS),
+            of("client-produce-100", Rival.CLIENT, "producer, keyed strings of 100 B", Unit.RECORD, 1_000_000,
+                    "produce " + SMALL),
+            of("client-produce-1k", Rival.CLIENT, "producer, strings of 1 KB", Unit.RECORD, 150_000, "produce " + KB),
+            of("client-consume-100", Rival.CLIENT, "consumer, keyed strings of 100 B", Unit.RECORD, 3_000_000,
+                    "consume stored=1000000 " + SMALL),
+            of("client-consume-1k", Rival.CLIENT, "consumer, strings of 1 KB", Unit.RECORD, 600_000,
+                    "consume stored=100000 " + KB),
+            of("streams-filter", Rival.STREAMS, "filter", Unit.RECORD, 600_000, "stream program=filter"),
+            of("streams-join", Rival.STREAMS, "join with a table", Unit.RECORD, 300_000, "stream program=join"),
+            of("streams-windows", Rival.STREAMS, "count in windows", Unit.RECORD, 300_000, "stream program=windows"),
+            of("streams-sessions", Rival.STREAMS, "count in sessions", Unit.RECORD, 150_000, "stream program=sessions"),
+            of("streams-latency", Rival.STREAMS, "input to output, 1,000 records/s", Unit.P99, 1000,
+                    "latency program=filter"),
+            // Last, since a broker is busy for long after so many partitions are deleted.
+            of("broker-partitions", Rival.BROKER, "make a partition and write to it", Unit.PARTITION, 200,
+                    "partitions"));
+
+    private static Heat of(String id, Rival rival, String name, Unit unit, int count, String load) {
+        return new Heat(id, rival, name, unit, count, List.of(load.split(" ")));
+    }
+}

@@ -1,0 +1,85 @@
+package moldau.cli.race;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// A JVM that runs loads, as a user would start it: with a limit for its heap and no other tuning. `LoadRunner` is
+/// its other end.
+final class LoadProcess implements AutoCloseable {
+    /// Keeps the compilers' threads, so that their time can be told from the rest until the end.
+    static final String STEADY_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads";
+
+    private static final int ANSWER_MINUTES_MAX = 3;
+
+    private final RaceFolder folder;
+    private final String name;
+    private final Process process;
+    private final BufferedReader answers;
+    private final BufferedWriter orders;
+    private int opened;
+
+    /// @param figure what the load has measured itself
+    record Round(ProcessMeter.Cpu cpu, double figure) {}
+
+    LoadProcess(RaceFolder folder, String name, String classPath, String main) throws IOException {
+        this.folder = folder;
+        this.name = name;
+        process = folder.start(name, new ProcessBuilder(RaceFolder.tool("java"), "-Xmx1G", STEADY_COMPILERS,
+                "--enable-native-access=ALL-UNNAMED", "-cp", classPath, main));
+        answers = process.inputReader();
+        orders = process.outputWriter();
+    }
+
+    ProcessMeter meter() {
+        return new ProcessMeter(process.pid());
+    }
+
+    /// @return the number by which the load goes
+    int open(List<String> load) throws IOException {
+        ask("open\t" + String.join("\t", load), "done");
+        return opened++;
+    }
+
+    /// @param measured this process, or its broker
+    Round round(int load, int count, ProcessMeter measured) throws IOException {
+        ask("round\t" + load + "\t" + count, "from");
+        ProcessMeter.Cpu before = measured.cpu();
+        String figure = ask("", "to ");
+        ProcessMeter.Cpu used = measured.cpu().since(before);
+        ask("", "done");
+        return new Round(used, Double.parseDouble(figure));
+    }
+
+    void closeLoad(int load) throws IOException {
+        ask("close\t" + load, "done");
+    }
+
+    /// @return what follows `expected` in the answer
+    private String ask(String order, String expected) throws IOException {
+        var watch = new CompletableFuture<Void>().orTimeout(ANSWER_MINUTES_MAX, TimeUnit.MINUTES);
+        watch.exceptionally(_ -> {
+            process.destroyForcibly();
+            return null;
+        });
+        try {
+            orders.write(order + "\n");
+            orders.flush();
+            // The JVM itself may print, as when a profile begins.
+            for (String line; (line = answers.readLine()) != null;) {
+                if (line.startsWith(expected)) return line.substring(expected.length());
+            }
+            throw folder.failed(name, watch.isDone() ? "was silent for " + ANSWER_MINUTES_MAX + " minutes" : "ended");
+        } finally {
+            watch.complete(null);
+        }
+    }
+
+    @Override
+    public void close() {
+        RaceFolder.kill(process);
+    }
+}

@@ -1,0 +1,136 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.server.Version;
+
+/// `moldau race [--quick]`: starts Apache Kafka beside a node of ours, loads both in turn, and writes what each used.
+public final class RaceCommand {
+    static final String CODE = "M-2070 NO_RACE";
+
+    private static final String NODE_LINES = "node";
+    private static final long DISK_BYTES_MIN = 4L << 30;
+
+    private RaceCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
+                .flag("--quick", "five minutes on two cores, instead of twenty")
+                .value("--only", "line", "those whose names begin so: node, broker, client, streams-join; may repeat")
+                .value("--kafka", "folder", "an installation of Apache Kafka; else Maven fetches "
+                        + PeerJars.KAFKA_VERSION)
+                .value("--out", "folder", "for the table, the page, and the data meanwhile; ./moldau-race")
+                .flag("-h,--help", "this"), words);
+        if (given == null) return Exit.OK;
+        if (!given.words().isEmpty()) throw given.grammar().misused("'" + given.words().getFirst() + "' is no option");
+        List<Heat> heats = Heat.ALL.stream().filter(each -> isWanted(given, each.id())).toList();
+        checkLines(given);
+        checkMachine();
+        try {
+            return race(terminal, given, heats);
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, CODE, "the race did not run: " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failure.of(Exit.FAILED, CODE, "the race was interrupted");
+        }
+    }
+
+    private static boolean isWanted(Arguments given, String id) {
+        return !given.has("--only") || given.all("--only").stream().anyMatch(id::startsWith);
+    }
+
+    private static void checkLines(Arguments given) {
+        List<String> ids = Stream.concat(Stream.of(NODE_LINES), Heat.ALL.stream().map(Heat::id)).toList();
+        for (String each : given.all("--only")) {
+            if (ids.stream().noneMatch(id -> id.startsWith(each))) {
+                throw given.grammar().misused("no line begins with '" + each + "': " + String.join(", ", ids));
+            }
+        }
+    }
+
+    private static void checkMachine() {
+        if (!ProcessMeter.isPossible()) {
+            throw Failure.of(Exit.FAILED, CODE, "the race reads what processes use from /proc, which only Linux has");
+        }
+        if (!Files.isExecutable(Path.of(RaceFolder.tool("javac")))) {
+            throw Failure.of(Exit.FAILED, CODE, "the race compiles its loads, and this Java has no javac")
+                    .hint("with a JDK 25", "JAVA_HOME=/path/to/jdk moldau race");
+        }
+    }
+
+    private static int race(Terminal terminal, Arguments given, List<Heat> heats)
+            throws IOException, InterruptedException {
+        Race.Size size = given.has("--quick") ? Race.Size.QUICK : Race.Size.FULL;
+        PeerJars installed = given.has("--kafka") ? PeerJars.in(Path.of(given.get("--kafka", ""))) : null;
+        Path out = Files.createDirectories(Path.of(given.get("--out", "moldau-race")));
+        long wantedBytes = (long) (DISK_BYTES_MIN * size.scale());
+        if (Files.getFileStore(out).getUsableSpace() < wantedBytes) {
+            throw Failure.of(Exit.FAILED, CODE, "the race wants " + (wantedBytes >> 30) + " GB free in " + out)
+                    .hint("elsewhere", "moldau race --out FOLDER");
+        }
+        try (var folder = new RaceFolder(out)) {
+            say(terminal, "Getting ready. The machine should do nothing else; the ratio is ours to the peer's.");
+            PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
+            var race = new Race(folder, peers, size, line -> say(terminal, String.format(Locale.ROOT,
+                    "%7s  %s: %s; %s beside %s %s", line.ratioText(), line.section(), line.name(),
+                    RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()), line.unit())));
+            race.run(heats, isWanted(given, NODE_LINES));
+            var report = new RaceReport(method(given, peers, size), race.lines(), race.leftOut());
+            race.leftOut().forEach(each -> say(terminal, "Not raced: " + each));
+            say(terminal, "The table: " + Files.writeString(out.resolve("performance.md"), report.markdown()));
+            say(terminal, "The page:  " + Files.writeString(out.resolve("performance.html"), RacePage.of(report)));
+            return race.hasFailures() ? Exit.FAILED : Exit.OK;
+        }
+    }
+
+    private static void say(Terminal terminal, String line) {
+        terminal.out().println(line);
+        terminal.out().flush();
+    }
+
+    private static Path cache(Terminal terminal) {
+        String home = Path.of(System.getProperty("user.home"), ".cache").toString();
+        return Path.of(terminal.environment().getOrDefault("XDG_CACHE_HOME", home), "moldau");
+    }
+
+    private static List<String> method(Arguments given, PeerJars peers, Race.Size size) throws IOException {
+        var command = new ArrayList<>(List.of("moldau race"));
+        if (given.has("--quick")) command.add("--quick");
+        given.all("--only").forEach(each -> command.add("--only " + each));
+        return List.of(
+                "Written by `" + String.join(" ", command) + "`: Moldau " + Version.text() + " beside Apache Kafka "
+                        + peers.version() + ", both with their default settings.",
+                "The machine, which nodes and loads share: " + machine() + ".",
+                "A ratio is Moldau's figure to the peer's, and less is better. A load runs on both sides in turn, "
+                        + (size.warmUps() + size.rounds()) + " rounds each,",
+                "of which the last " + size.rounds() + " count: given are the median, the least and the most. CPU is"
+                        + " that of the one process which differs,",
+                "with the kernel's part and without the JIT compilers'. Brokers are loaded by Apache's client;"
+                        + " libraries work against Moldau's broker.");
+    }
+
+    private static String machine() throws IOException {
+        String processor = fact("/proc/cpuinfo", "model name", System.getProperty("os.arch"));
+        String kilobytes = fact("/proc/meminfo", "MemTotal", "").replaceAll("\\D", "");
+        return Runtime.getRuntime().availableProcessors() + " cores of " + processor + ", "
+                + (kilobytes.isEmpty() ? "" : Math.round(Long.parseLong(kilobytes) / 1048576.0) + " GB, ")
+                + "Linux " + System.getProperty("os.version").split("-")[0] + ", Java " + Runtime.version().feature();
+    }
+
+    private static String fact(String file, String label, String otherwise) throws IOException {
+        return Files.readAllLines(Path.of(file)).stream().filter(line -> line.startsWith(label))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip()).findFirst().orElse(otherwise);
+    }
+}

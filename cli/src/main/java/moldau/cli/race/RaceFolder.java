@@ -1,0 +1,96 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/// Where a race keeps its data, and the processes that it has started. Both end with it, also after Ctrl-C; what the
+/// processes said stays.
+final class RaceFolder implements AutoCloseable {
+    private final Path work;
+    private final Path logs;
+    private final List<Process> started = new CopyOnWriteArrayList<>();
+    private final Thread onSignal = new Thread(this::clear, "end the race");
+    private volatile boolean isOver;
+
+    RaceFolder(Path out) throws IOException {
+        logs = Files.createDirectories(out.resolve("logs")).toAbsolutePath();
+        work = Files.createTempDirectory(out, "work-").toAbsolutePath();
+        Runtime.getRuntime().addShutdownHook(onSignal);
+    }
+
+    Path folder(String name) throws IOException {
+        return Files.createDirectories(work.resolve(name));
+    }
+
+    Path log(String name) {
+        return logs.resolve(name + ".log");
+    }
+
+    /// A program of the JDK that runs the race.
+    static String tool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /// Starts a process whose errors go to the log of that name.
+    Process start(String name, ProcessBuilder process) throws IOException {
+        if (isOver) throw new IOException("the race was ended");
+        Process running = process.directory(work.toFile()).redirectError(log(name).toFile()).start();
+        started.add(running);
+        return running;
+    }
+
+    /// Starts a process of which all goes to the log.
+    Process startLogged(String name, ProcessBuilder process) throws IOException {
+        return start(name, process.redirectErrorStream(true).redirectOutput(Redirect.to(log(name).toFile())));
+    }
+
+    /// Runs a command to its end.
+    ///
+    /// @return the lines that it printed
+    List<String> run(String name, List<String> command) throws IOException, InterruptedException {
+        if (startLogged(name, new ProcessBuilder(command)).waitFor() != 0) throw failed(name, "has failed");
+        return Files.readAllLines(log(name));
+    }
+
+    IOException failed(String name, String how) {
+        return new IOException(name + " " + how + "; see " + log(name));
+    }
+
+    static void kill(Process process) {
+        List<ProcessHandle> children = process.descendants().toList();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
+    }
+
+    private synchronized void clear() {
+        isOver = true;
+        started.forEach(RaceFolder::kill);
+        if (!Files.exists(work)) return;
+        try (Stream<Path> all = Files.walk(work)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        } catch (IOException e) {
+            System.err.println("moldau: " + work + " is left behind: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!isOver) Runtime.getRuntime().removeShutdownHook(onSignal);
+        clear();
+    }
+}

@@ -1,0 +1,30 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// One certificate for both nodes, which their clients trust, for as long as the race lasts.
+record RaceKeys(Path store) {
+    private static final String PASSWORD = "race-only";
+
+    static RaceKeys made(RaceFolder folder) throws IOException, InterruptedException {
+        Path store = folder.folder("keys").resolve("node.p12");
+        folder.run("keytool", List.of(RaceFolder.tool("keytool"), "-genkeypair", "-keyalg", "EC", "-validity", "2",
+                "-dname", "CN=127.0.0.1", "-ext", "san=ip:127.0.0.1", "-keystore", store.toString(),
+                "-storepass", PASSWORD));
+        return new RaceKeys(store);
+    }
+
+    /// The path is that from the race's folder, in which all its processes run: a file of settings would have to
+    /// escape some letters of a whole one.
+    List<String> ofNode() {
+        return List.of("ssl.keystore.location=keys/" + store.getFileName(), "ssl.keystore.type=PKCS12",
+                "ssl.keystore.password=" + PASSWORD);
+    }
+
+    List<String> ofClient() {
+        return List.of("ssl.truststore.location=" + store, "ssl.truststore.type=PKCS12",
+                "ssl.truststore.password=" + PASSWORD);
+    }
+}

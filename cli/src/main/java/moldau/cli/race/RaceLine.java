@@ -1,0 +1,51 @@
+package moldau.cli.race;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+
+/// What was measured of one thing on both sides, a figure for each round. Less is better.
+///
+/// @param profile where our time goes; empty if none was taken
+record RaceLine(String section, String peer, String name, String unit, List<Double> ours, List<Double> theirs,
+        String profile) {
+    /// What we hold ourselves to, and above which a line of CPU gets a profile.
+    static final double GOAL = 0.5;
+
+    private static final MathContext DIGITS = new MathContext(3);
+
+    RaceLine {
+        assert !ours.isEmpty() && ours.size() == theirs.size() : "each round has two sides";
+        ours = ours.stream().sorted().toList();
+        theirs = theirs.stream().sorted().toList();
+    }
+
+    RaceLine profiled(String text) {
+        return new RaceLine(section, peer, name, unit, ours, theirs, text);
+    }
+
+    /// NaN if a side used less than the meter can tell.
+    double ratio() {
+        return median(ours) > 0 && median(theirs) > 0 ? median(ours) / median(theirs) : Double.NaN;
+    }
+
+    String ratioText() {
+        return Double.isNaN(ratio()) ? "unknown" : String.format(Locale.ROOT, "%.2f", ratio());
+    }
+
+    static double median(List<Double> sorted) {
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    /// The median, with the least and the most where there are several.
+    static String figures(List<Double> sorted) {
+        if (median(sorted) <= 0) return "too little to tell";
+        String spread = " (" + number(sorted.getFirst()) + " to " + number(sorted.getLast()) + ")";
+        return number(median(sorted)) + (sorted.size() > 1 ? spread : "");
+    }
+
+    private static String number(double figure) {
+        return BigDecimal.valueOf(figure).round(DIGITS).stripTrailingZeros().toPlainString();
+    }
+}

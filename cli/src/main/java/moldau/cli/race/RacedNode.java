@@ -1,0 +1,113 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.local.Launcher;
+
+/// A node of Moldau or of Apache Kafka, broker and controller, from the same file of settings. Each has the flags of
+/// the JVM that its own start script gives it.
+final class RacedNode {
+    private static final String CLUSTER_ID = "bW9sZGF1LXJhY2UtaWQtMQ";
+    private static final List<String> APACHE_FLAGS = List.of("-Xms1G", "-Xmx1G", "-XX:+UseG1GC",
+            "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent");
+    private static final long START_NANOS_MAX = 120_000_000_000L;
+    private static final int PROBE_MS = 10;
+
+    private final RaceFolder folder;
+    private final String name;
+    private final List<String> format;
+    private final List<String> start;
+    private final int port = RaceFolder.freePort();
+    private final int tlsPort = RaceFolder.freePort();
+    private final Path settings;
+    private Process process;
+
+    private RacedNode(RaceFolder folder, String name, List<String> format, List<String> start, RaceKeys keys)
+            throws IOException {
+        this.folder = folder;
+        this.name = name;
+        this.format = format;
+        this.start = start;
+        Path home = folder.folder(name);
+        settings = Files.writeString(home.resolve("server.properties"), """
+                process.roles=broker,controller
+                node.id=1
+                listeners=PLAINTEXT://127.0.0.1:%d,SSL://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d
+                controller.quorum.bootstrap.servers=127.0.0.1:%3$d
+                controller.listener.names=CONTROLLER
+                listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT
+                log.dirs=%s/data
+                offsets.topic.replication.factor=1
+                transaction.state.log.replication.factor=1
+                transaction.state.log.min.isr=1
+                share.coordinator.state.topic.replication.factor=1
+                share.coordinator.state.topic.min.isr=1
+                group.initial.rebalance.delay.ms=0
+                log.segment.delete.delay.ms=0
+                """.formatted(port, tlsPort, RaceFolder.freePort(), name) + String.join("\n", keys.ofNode()) + "\n");
+    }
+
+    static RacedNode moldau(RaceFolder folder, RaceKeys keys) throws IOException {
+        return new RacedNode(folder, "moldau", joined(Launcher.command(), "kafka-storage"),
+                joined(Launcher.command(), "server", "start", "-c"), keys);
+    }
+
+    static RacedNode apache(RaceFolder folder, RaceKeys keys, PeerJars peers) throws IOException {
+        List<String> java = List.of(RaceFolder.tool("java"), LoadProcess.STEADY_COMPILERS, "-cp", peers.classPath());
+        return new RacedNode(folder, "kafka", joined(java, "-Xmx256M", "kafka.tools.StorageTool"),
+                joined(joined(java, APACHE_FLAGS.toArray(String[]::new)), "kafka.Kafka"), keys);
+    }
+
+    private static List<String> joined(List<String> first, String... more) {
+        var all = new ArrayList<>(first);
+        all.addAll(List.of(more));
+        return all;
+    }
+
+    void format() throws IOException, InterruptedException {
+        folder.run(name + "-format",
+                joined(format, "format", "--standalone", "-t", CLUSTER_ID, "-c", settings.toString()));
+    }
+
+    /// Returns when its port takes connections.
+    void start() throws IOException, InterruptedException {
+        var command = new ProcessBuilder(joined(start, settings.toString()));
+        // Flags that are meant for other nodes on this machine would hold for one side only.
+        command.environment().keySet().removeIf(key -> key.startsWith("KAFKA_") || key.equals("JMX_PORT"));
+        command.environment().put("KAFKA_OPTS", LoadProcess.STEADY_COMPILERS);
+        process = folder.startLogged(name, command);
+        awaitPort(folder, name, process, port);
+    }
+
+    static void awaitPort(RaceFolder folder, String name, Process process, int port)
+            throws IOException, InterruptedException {
+        for (long began = System.nanoTime(); System.nanoTime() - began < START_NANOS_MAX; Thread.sleep(PROBE_MS)) {
+            if (!process.isAlive()) throw folder.failed(name, "ended while it started");
+            try {
+                new Socket(InetAddress.getLoopbackAddress(), port).close();
+                return;
+            } catch (IOException _) {
+                // It does not listen yet.
+            }
+        }
+        throw folder.failed(name, "did not start in time");
+    }
+
+    void stop() throws InterruptedException {
+        process.destroy();
+        process.waitFor();
+    }
+
+    String address(boolean hasTls) {
+        return "127.0.0.1:" + (hasTls ? tlsPort : port);
+    }
+
+    ProcessMeter meter() {
+        return new ProcessMeter(process.pid());
+    }
+}
