@@ -1,12 +1,12 @@
 package moldau.client;
 
-import moldau.client.engine.producer.SharedReceipt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.producer.SharedReceipt;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,41 @@ class ProducerTest {
             assertEquals(IntStream.range(0, 60).mapToObj(i -> "" + i).toList(), topic.written.get(0));
             for (var each : answers) assertEquals(0, each.join().partition());
         }
+    }
+
+    private void assertWrittenInOrder(int count) {
+        assertEquals(IntStream.range(0, count).mapToObj(i -> "" + i).toList(), topic.written.get(0));
+    }
+
+    @Test
+    void batchesGrowBehindOthersAndTheLastOneDoesNotLinger() {
+        send(open("linger.ms", "60000"), 0, 500, " ".repeat(1_000));
+
+        assertWrittenInOrder(500);
+        assertTrue(topic.batchSizes.getFirst() <= 16_384, topic.batchSizes::toString);
+        int largest = Collections.max(topic.batchSizes);
+        assertTrue(largest > 120_000 && largest <= 131_072, topic.batchSizes::toString);
+    }
+
+    @Test
+    void aSizeOfBatchesThatIsGivenIsKept() {
+        send(open("batch.size", "16384"), 0, 500, " ".repeat(1_000));
+
+        assertWrittenInOrder(500);
+        assertTrue(Collections.max(topic.batchSizes) <= 16_384, topic.batchSizes::toString);
+    }
+
+    @Test
+    void batchesStopGrowingForATopicThatTakesLess() {
+        topic.batchBytesMax = 20_000;
+        Producer producer = open();
+        send(producer, 0, 500, " ".repeat(1_000));
+        topic.batchSizes.clear();
+
+        send(producer, 500, 1_000, " ".repeat(1_000));
+
+        assertWrittenInOrder(1_000);
+        assertTrue(Collections.max(topic.batchSizes) <= 16_384, topic.batchSizes::toString);
     }
 
     @Test

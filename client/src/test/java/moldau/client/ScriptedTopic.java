@@ -31,6 +31,8 @@ final class ScriptedTopic {
     final ScriptedBroker near;
     /// What was written, by partition.
     final Map<Integer, List<String>> written = new TreeMap<>();
+    /// Of all batches that came, also those that were refused.
+    final List<Integer> batchSizes = new ArrayList<>();
     int partitions = 1;
     int batchBytesMax = Integer.MAX_VALUE;
     /// What is said to whoever writes.
@@ -83,6 +85,7 @@ final class ScriptedTopic {
     }
 
     private short write(ProduceRequest.Partition row) {
+        batchSizes.add(row.records().remaining());
         if (refusal != Errors.NONE) return refusal;
         if (row.records().remaining() > batchBytesMax) return Errors.MESSAGE_TOO_LARGE;
         Batch sent = new Batch().wrap(row.records());

@@ -421,7 +421,13 @@ public final class WireWriter {
     public ByteBuffer contiguous() {
         if (own == null) return ByteBuffer.allocate(0);
         if (cuts == 0) return own.duplicate().flip();
-        ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size()));
+        return copyTo(ByteBuffer.allocate(Math.toIntExact(size()))).flip();
+    }
+
+    /// Puts all that was written into `whole`, which has room for it. Spliced file ranges are read.
+    ///
+    /// @return `whole`
+    public ByteBuffer copyTo(ByteBuffer whole) {
         int from = 0;
         for (int i = 0; i < cuts; i++) {
             whole.put(own.slice(from, cutAt[i] - from));
@@ -436,7 +442,7 @@ public final class WireWriter {
                 default -> throw new AssertionError(spliced[i]);
             }
         }
-        return whole.put(own.slice(from, own.position() - from)).flip();
+        return whole.put(own.slice(from, own.position() - from));
     }
 
     /// A copy of what was written.

@@ -24,6 +24,9 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     private final boolean lendsValues;
     /// Of the batch before, as all records of a batch have the same.
     private Optional<Integer> leaderEpoch = Optional.empty();
+    /// Where the last record lay, and the one view of that which is lent for each key and value.
+    private ByteBuffer window;
+    private ByteBuffer view;
 
     RecordShape(Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
         this.keyDeserializer = keyDeserializer;
@@ -56,17 +59,27 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
         var part = DeserializationExceptionOrigin.KEY;
         try {
             if (at.hasKey()) {
-                key = keyDeserializer.deserialize(topic, headers, lendsKeys ? at.key() : wrap(at.keyBytes()));
+                key = keyDeserializer.deserialize(topic, headers,
+                        lendsKeys ? lent(at, at.keyPosition(), at.keySize()) : wrap(at.keyBytes()));
             }
             part = DeserializationExceptionOrigin.VALUE;
             if (at.hasValue()) {
-                value = valueDeserializer.deserialize(topic, headers, lendsValues ? at.value() : wrap(at.valueBytes()));
+                value = valueDeserializer.deserialize(topic, headers,
+                        lendsValues ? lent(at, at.valuePosition(), at.valueSize()) : wrap(at.valueBytes()));
             }
         } catch (Exception e) {
             throw unreadable(part, partition, batch, at, headers, e, deliveries.isPresent());
         }
         return new ConsumerRecord<>(partition.topic(), partition.partition(), at.offset(), at.timestamp(),
                 type(batch), at.keySize(), at.valueSize(), key, value, headers, epoch(batch.leaderEpoch()), deliveries);
+    }
+
+    private ByteBuffer lent(Records at, int position, int size) {
+        if (at.window() != window) {
+            window = at.window();
+            view = window.duplicate();
+        }
+        return view.limit(position + size).position(position);
     }
 
     private static Headers headers(Records at) {

@@ -8,8 +8,8 @@ import moldau.wire.message.ApiVersionsResponse;
 /// How a client treats brokers: as patiently as its settings say.
 ///
 /// @param greeting hears what a broker says of itself and of the cluster
-record ClientManner(Patience patience, Random random, LinkTally tally, Consumer<ApiVersionsResponse> greeting)
-        implements Manner {
+record ClientManner(Patience patience, Random random, LinkTally tally, SpareArrays spares,
+        Consumer<ApiVersionsResponse> greeting) implements Manner {
     private static final int ANSWER_BYTES_MAX = 1 << 30;
 
     @Override
@@ -36,6 +36,11 @@ record ClientManner(Patience patience, Random random, LinkTally tally, Consumer<
     @Override
     public boolean keepsAnswers() {
         return true;
+    }
+
+    @Override
+    public byte[] array(int bytes) {
+        return spares.take(bytes);
     }
 
     @Override

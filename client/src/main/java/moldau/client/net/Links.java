@@ -58,6 +58,7 @@ public final class Links implements AutoCloseable {
     /// Changed on the loop, read by any thread.
     private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
     private final LinkTally tally = new LinkTally();
+    private final SpareArrays spares = new SpareArrays();
     private final Security security = new Security();
     private Network network;
     private volatile MetadataResponse brokers;
@@ -168,6 +169,10 @@ public final class Links implements AutoCloseable {
 
     public LinkTally tally() {
         return tally;
+    }
+
+    public SpareArrays spares() {
+        return spares;
     }
 
     public Random random() {
@@ -281,7 +286,7 @@ public final class Links implements AutoCloseable {
     private Link link(Endpoint at, String way) {
         return links.computeIfAbsent(at + way, _ -> new Link(
                 new Link.Way(network, loop, world.clock(), clientId, requestTimeoutMs),
-                new ClientManner(patience, world.random(), tally, this::greeted), at));
+                new ClientManner(patience, world.random(), tally, spares, this::greeted), at));
     }
 
     private void greeted(ApiVersionsResponse answer) {

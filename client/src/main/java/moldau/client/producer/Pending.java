@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 /// which takes no lock unless somebody waits for it.
 final class Pending implements Future<RecordMetadata>, Receipt {
     private static final Logger LOG = LoggerFactory.getLogger(Pending.class);
+    /// What a field has to begin with: to write a volatile one costs.
     private static final int OPEN = 0;
     private static final int WRITTEN = 1;
     private static final int FAILED = 2;
@@ -31,7 +32,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private long timestampMs = -1;
     private Exception why;
     /// Written after all of the above, read before it.
-    private volatile int state = OPEN;
+    private volatile int state;
     private volatile boolean isAwaited;
 
     /// @param wanted the partition that it is meant for, for those who hear that it did not

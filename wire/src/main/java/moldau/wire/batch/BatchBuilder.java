@@ -240,6 +240,16 @@ public final class BatchBuilder implements AutoCloseable {
         return plain.size();
     }
 
+    /// Bytes of the arrays that it holds.
+    public long capacity() {
+        return (long) plain.array().length + (packed == null ? 0 : packed.array().length);
+    }
+
+    /// Makes room for a batch of so many bytes at once, where it would else grow in steps.
+    public void expect(int plainSize) {
+        plain.room(Math.max(0, plainSize - plain.size()));
+    }
+
     /// Offset of the record added last; before the first, one less than the batch's first offset.
     public long lastOffset() {
         return lastOffset;
@@ -261,12 +271,23 @@ public final class BatchBuilder implements AutoCloseable {
     /// As [#build(Head)], for a batch whose range goes on to `lastOffset` without records, as
     /// compaction leaves it.
     public ByteBuffer build(Head head, long lastOffset) {
+        ByteBuffer borrowed = buildInPlace(head, lastOffset);
+        return ByteBuffer.wrap(Arrays.copyOf(borrowed.array(), borrowed.remaining()));
+    }
+
+    /// As [#build(Head)], without a copy.
+    ///
+    /// @return a buffer that is borrowed until the builder is used again
+    public ByteBuffer buildInPlace(Head head) {
+        return buildInPlace(head, lastOffset);
+    }
+
+    private ByteBuffer buildInPlace(Head head, long lastOffset) {
         assert lastOffset >= this.lastOffset : lastOffset;
         assert head.baseOffset() >= 0 : head.baseOffset();
         Codec codec = count == 0 ? Codec.NONE : head.compression().codec();
         Sink built = codec == Codec.NONE ? plain : pack(codec, head.compression().level());
-        byte[] bytes = Arrays.copyOf(built.array(), built.size());
-        ByteBuffer batch = ByteBuffer.wrap(bytes);
+        ByteBuffer batch = ByteBuffer.wrap(built.array()).slice(0, built.size());
         header(batch, head, codec, lastOffset);
         if (packed != null && packed.array().length > SIZE_KEPT_MAX) {
             packed = null;

@@ -79,7 +79,22 @@ final class RecordBytes {
         return (long) int32() << 32 | Integer.toUnsignedLong(int32());
     }
 
+    /// Nearly all have one byte or two.
     int varint() {
+        int at = position;
+        if (end - at < 2) return longVarint();
+        byte first = window.get(at);
+        if (first >= 0) {
+            position = at + 1;
+            return Varint.unzigzag(first);
+        }
+        byte second = window.get(at + 1);
+        if (second < 0) return longVarint();
+        position = at + 2;
+        return Varint.unzigzag(first & 0x7f | second << 7);
+    }
+
+    private int longVarint() {
         int folded = 0;
         for (int shift = 0; shift < 35; shift += 7) {
             byte octet = int8();

@@ -256,6 +256,14 @@ public final class Records implements AutoCloseable {
         return bytes.window();
     }
 
+    public int keyPosition() {
+        return keyPosition;
+    }
+
+    public int valuePosition() {
+        return valuePosition;
+    }
+
     /// @return a borrowed slice, null if absent
     public ByteBuffer key() {
         return hasKey() ? bytes.window().slice(keyPosition, keySize) : null;

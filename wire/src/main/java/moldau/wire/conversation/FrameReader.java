@@ -152,11 +152,15 @@ public final class FrameReader {
     }
 
     private int checkedSize(int size) {
+        checkSize(size, frameBytesMax);
+        return size;
+    }
+
+    static void checkSize(int size, int frameBytesMax) {
         if (size < 0) throw new Malformed("frame of negative size " + size);
         if (size > frameBytesMax) {
             throw new Malformed("frame of " + size + " bytes, over the limit of " + frameBytesMax);
         }
-        return size;
     }
 
     private void keep(ByteBuffer rest) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
@@ -40,6 +41,9 @@ public final class Link {
             .withClientSoftwareVersion("0.1.0");
 
     private static final int UNANSWERED_MAX = 256;
+    private static final int POOLED_BYTES_MIN = 16 << 10;
+    /// A node that does not read must not use up the buffers that others need.
+    private static final int POOLED_BYTES_MAX = 8 << 20;
     private static final long STARVED_RETRY_NANOS = 20_000_000L;
 
     private final Way way;
@@ -194,6 +198,9 @@ public final class Link {
         final ArrayDeque<Asked> sent = new ArrayDeque<>();
         private final Correspondence correspondence = new Correspondence(way.clientId(), UNANSWERED_MAX);
         private final FrameReader frames = new FrameReader(loop.buffers(), manner.answerBytesMax(), this);
+        /// Stands in for the reader above where answers are kept; else null.
+        private final KeptFrames kept =
+                manner.keepsAnswers() ? new KeptFrames(manner.answerBytesMax(), manner::array, this::frame) : null;
         private Connection connection;
         private Loop.Timer setup;
         /// The version of ApiVersions that was asked in.
@@ -256,10 +263,23 @@ public final class Link {
                 return;
             }
             if (isAnswered) sent.add(asked);
-            byte[] bytes = out.toBytes();
-            manner.sent(bytes.length);
-            connection.send(ByteBuffer.wrap(bytes));
+            sendWritten();
             if (!isAnswered) asked.reply.answered(null, version);
+        }
+
+        /// What was written is copied, so that its records are their owner's again. A large request goes straight to
+        /// where the kernel can take it.
+        private void sendWritten() {
+            int size = Math.toIntExact(out.size());
+            manner.sent(size);
+            boolean isPooled = size >= POOLED_BYTES_MIN && connection.unsentBytes() + size <= POOLED_BYTES_MAX;
+            Buffers.Lease lease = isPooled ? loop.buffers().acquire(size) : null;
+            if (lease == null) {
+                connection.send(out.copyTo(ByteBuffer.allocate(size)).flip());
+            } else {
+                out.copyTo(lease.bytes()).flip();
+                connection.send(lease);
+            }
         }
 
         /// @return -1 if there is none that both know
@@ -278,7 +298,8 @@ public final class Link {
         @Override
         public void onBytes(Connection it, ByteBuffer borrowed) {
             try {
-                frames.bytes(borrowed);
+                if (kept != null) kept.bytes(borrowed);
+                else frames.bytes(borrowed);
                 feed();
             } catch (Malformed malformed) {
                 fail(Silence.unreachable(to + " answered what cannot be understood: " + malformed.getMessage()));
@@ -297,9 +318,7 @@ public final class Link {
         public boolean frame(ByteBuffer frame) {
             if (over) return true;
             if (versions != null) manner.received(Integer.BYTES + frame.remaining());
-            ByteBuffer bytes = manner.keepsAnswers()
-                    ? ByteBuffer.allocate(frame.remaining()).put(frame).flip() : frame;
-            Correspondence.Answer answer = correspondence.answer(bytes);
+            Correspondence.Answer answer = correspondence.answer(frame);
             hold(answer.response().throttleTimeMs());
             if (versions == null) greeted((ApiVersionsResponse) answer.response());
             else sent.poll().reply.answered(answer.response(), answer.version());

@@ -27,6 +27,11 @@ public interface Manner {
     /// Whether answers are used after they were handed over. Byte buffers in them are borrowed otherwise.
     boolean keepsAnswers();
 
+    /// An array of at least so many bytes, for an answer that is kept.
+    default byte[] array(int bytes) {
+        return new byte[bytes];
+    }
+
     /// What a node says of itself and of the cluster when a connection begins.
     default void greeted(ApiVersionsResponse offer) {}
 

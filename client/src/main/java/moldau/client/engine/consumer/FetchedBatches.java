@@ -57,6 +57,8 @@ public final class FetchedBatches<R> {
     private long positionAfterOpened;
     /// After the batch before; no checksum covers a base offset.
     private long batchEnd;
+    /// Null if the bytes are not of a fetch of the consumer.
+    private AnswerArray array;
 
     /// @param bytes owned from now on
     /// @param startOffset records before it are left out
@@ -90,6 +92,17 @@ public final class FetchedBatches<R> {
             end = Math.max(end, startOffset + 1);
         }
         return end;
+    }
+
+    void liesIn(AnswerArray answer, ByteBuffer bytes) {
+        answer.holds(bytes);
+        array = answer;
+    }
+
+    /// Nothing is read after this.
+    void release() {
+        if (array != null) array.partitionRead();
+        array = null;
     }
 
     long size() {

@@ -152,7 +152,8 @@ public final class ReadPosition {
                 damagedTimes = 0;
                 return next;
             }
-            position = chunks.pollFirst().endOffset();
+            position = first.endOffset();
+            chunks.removeFirst().release();
         }
         return null;
     }

@@ -367,6 +367,7 @@ public final class RecordFetcher {
         session.answered(answer);
         long bytes = 0;
         long count = 0;
+        var array = new AnswerArray(links.spares());
         for (var topic : answer.responses()) {
             String name = null;
             long bytesBefore = bytes;
@@ -375,6 +376,7 @@ public final class RecordFetcher {
                 WantedOffset of = session.member(topic, row.partitionIndex());
                 FetchedBatches<?> batches = of == null ? null : arrived(of, row);
                 if (batches == null) continue;
+                batches.liesIn(array, row.records());
                 name = of.topic();
                 bytes += batches.size();
                 count += batches.recordCount();

@@ -1,6 +1,5 @@
 package moldau.client.engine.producer;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,18 +17,19 @@ import moldau.wire.batch.BatchBuilder;
 /// What a producer has been given and has not finished with: records gather in the batches of their
 /// partitions' lanes. Its monitor is the one lock of a producer; it is notified when there may be room.
 final class Accumulator {
-    private static final int BUILDERS_KEPT_MAX = 64;
-
     private final SendLimits limits;
     private final Partitioning partitioning;
     private final LongSupplier nowNanos;
     private final Map<String, Map<Integer, BatchQueue>> lanes = new HashMap<>();
     private final LinkedHashSet<ProducerBatch> alive = new LinkedHashSet<>();
-    private final ArrayDeque<BatchBuilder> builders = new ArrayDeque<>();
+    private final SpareBuilders builders = new SpareBuilders();
     /// Batches that are over, in the order in which their receipts are to hear of it.
     private List<BatchOutcome> finished = new ArrayList<>();
     /// When the last of them has been told of, and so all.
     private CompletableFuture<Void> lastTold = CompletableFuture.completedFuture(null);
+    /// Of the record before, as most producers write to one topic.
+    private Leaders.Topic lastTopic;
+    private Map<Integer, BatchQueue> lastLanes;
     private long bytesHeld;
     private int flushing;
     private boolean isHurried;
@@ -125,7 +125,11 @@ final class Accumulator {
     }
 
     private BatchQueue lane(Event event, Leaders.Topic topic, int size) {
-        Map<Integer, BatchQueue> ofTopic = lanes.computeIfAbsent(topic.name(), _ -> new HashMap<>());
+        if (topic != lastTopic) {
+            lastTopic = topic;
+            lastLanes = lanes.computeIfAbsent(topic.name(), _ -> new HashMap<>());
+        }
+        Map<Integer, BatchQueue> ofTopic = lastLanes;
         int partition = partitioning.of(event, topic, ofTopic, size);
         BatchQueue lane = ofTopic.get(partition);
         if (lane == null) {
@@ -150,12 +154,14 @@ final class Accumulator {
         assert !isClosed : "a record after the close";
         BatchQueue lane = lane(event, topic, size);
         int recordSize = size - Batch.HEADER_SIZE;
-        boolean isFull = lane.filling != null
-                && lane.filling.plainSize() + recordSize > limits.batchBytes();
+        boolean isFull = lane.filling != null && lane.filling.plainSize() + recordSize > lane.batchBytes(limits);
         if (isFull) lane.seal();
         boolean opens = lane.filling == null;
         if (opens) {
-            lane.filling = new ProducerBatch(lane, builder(), nowNanos.getAsLong());
+            BatchBuilder builder = builders.take();
+            lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
+            // Behind several that wait it will be filled; else most batches are small.
+            if (lane.ready.size() > 1) builder.expect(lane.batchBytes(limits));
             lane.filling.turn = turn;
             alive.add(lane.filling);
         }
@@ -165,21 +171,18 @@ final class Accumulator {
         batch.append(event, timestampMs, receipt);
         batch.bytesHeld += size;
         bytesHeld += size;
-        boolean fills = batch.plainSize() >= limits.batchBytes();
-        if (fills) lane.seal();
-        if (fills || isFull) return Added.FILLS;
+        lane.sealIfFull(limits);
+        if (lane.filling == null || isFull) return Added.FILLS;
         return opens ? Added.OPENS : Added.JOINS;
-    }
-
-    private BatchBuilder builder() {
-        return builders.isEmpty() ? new BatchBuilder() : builders.pollLast();
     }
 
     /// Makes two of a batch that was refused as too large. They wait where it would have waited.
     void split(ProducerBatch batch) {
-        ProducerBatch second = new ProducerBatch(batch.lane, builder(), batch.bornNanos);
-        ProducerBatch first = new ProducerBatch(batch.lane, builder(), batch.bornNanos);
+        ProducerBatch second = new ProducerBatch(batch.lane, builders.take(), batch.bornNanos);
+        ProducerBatch first = new ProducerBatch(batch.lane, builders.take(), batch.bornNanos);
         batch.splitInto(first, second);
+        batch.lane.isNarrow = true;
+        builders.give(batch.takeBuilder());
         alive.remove(batch);
         alive.add(first);
         alive.add(second);
@@ -194,7 +197,8 @@ final class Accumulator {
         assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
-        if (batch.tries == 0) keep(batch.giveUp());
+        if (outcome.failure() == null) builders.give(batch.takeBuilder());
+        else if (!batch.isUnderWay) batch.giveUp();
         finished.add(outcome);
         lastTold = batch.done;
         notifyAll();
@@ -219,12 +223,6 @@ final class Accumulator {
         return taken;
     }
 
-    /// Takes back a builder that its batch needs no more, for another.
-    void keep(BatchBuilder builder) {
-        if (isClosed || builders.size() >= BUILDERS_KEPT_MAX) builder.close();
-        else builders.addLast(builder);
-    }
-
     boolean isClosed() {
         return isClosed;
     }
@@ -233,6 +231,6 @@ final class Accumulator {
     void close(RuntimeException why) {
         isClosed = true;
         failAll(why);
-        while (!builders.isEmpty()) builders.pollLast().close();
+        builders.close();
     }
 }

@@ -23,6 +23,8 @@ final class BatchQueue {
     int nextSequence;
     /// A broker has said that it wrote a batch of the producer id that sequences are counted for.
     boolean isBegun;
+    /// A batch was refused as too large, so none grows beyond `batch.size` again.
+    boolean isNarrow;
 
     BatchQueue(String topic, int partition) {
         this.at = new TopicPartition(topic, partition);
@@ -48,6 +50,16 @@ final class BatchQueue {
         if (first != null && first.hasSequence() && !first.isUncertain) return false;
         for (ProducerBatch each : ready) if (each.isUncertain) return true;
         return false;
+    }
+
+    /// What the batch that is being filled may hold.
+    int batchBytes(SendLimits limits) {
+        return ready.isEmpty() || isNarrow ? limits.batchBytes() : limits.grownBatchBytes();
+    }
+
+    /// A batch that has grown behind others does not linger when they are gone.
+    void sealIfFull(SendLimits limits) {
+        if (filling != null && filling.plainSize() >= batchBytes(limits)) seal();
     }
 
     /// Takes no more records into the batch that is being filled.

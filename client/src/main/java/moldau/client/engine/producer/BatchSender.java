@@ -52,7 +52,7 @@ final class BatchSender {
         this.observer = observer;
         this.alarm = new SenderAlarm(links.loop(), this::turn);
         this.ids = new ProducerIdRequests(links, leaders, gathered, identity, alarm);
-        this.requests = new ProduceRequests(links, leaders, limits, gathered, identity, observer);
+        this.requests = new ProduceRequests(links, leaders, limits, identity, observer);
         this.settlement = new BatchSettlement(links, limits, gathered, identity, observer);
         this.transactions = machine == null ? null : new TransactionDriver(machine, links,
                 new TransactionRequests(links, leaders, limits.transactionalId(), limits.transactionTimeoutMs()),
@@ -98,6 +98,7 @@ final class BatchSender {
             Leaders.Topic topic = leaders.topic(ofTopic.getKey());
             for (BatchQueue lane : ofTopic.getValue().values()) {
                 if (lane.isIdle()) continue;
+                lane.sealIfFull(limits);
                 nextNanos = Math.min(nextNanos, lane.tend(nowNanos, lingerNanos, limits.deliveryNanos(), late));
                 ProducerBatch first = lane.ready.peekFirst();
                 if (first == null) continue;
@@ -147,6 +148,7 @@ final class BatchSender {
             if (limits.idempotent()) identity.number(lane, batch);
             batch.isUncertain = batch.hasSequence();
             batch.tries++;
+            batch.isUnderWay = true;
         }
     }
 
@@ -175,7 +177,11 @@ final class BatchSender {
                 BatchQueue lane = each.batch().lane;
                 assert lane.underWay > 0 : lane + " has an answer too many";
                 lane.underWay--;
-                if (!gathered.isAlive(each.batch())) continue;
+                each.batch().isUnderWay = false;
+                if (!gathered.isAlive(each.batch())) {
+                    each.batch().giveUp();
+                    continue;
+                }
                 if (settlement.settle(each)) finish(each);
                 // Also where it is not tried again: the next batch should find the leader.
                 if (Errors.retriable(each.error())) moved.add(lane.topic());

@@ -8,7 +8,6 @@ import moldau.base.Endpoint;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Uuid;
-import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
@@ -23,7 +22,6 @@ final class ProduceRequests {
     private final Links links;
     private final Leaders leaders;
     private final SendLimits limits;
-    private final Accumulator gathered;
     private final ProducerIdentity identity;
     private final SendObserver observer;
 
@@ -32,12 +30,10 @@ final class ProduceRequests {
     /// @param sharesEpoch whether they are of a transaction that has no epoch of its own
     record Leaving(int broker, Endpoint at, List<ProducerBatch> batches, boolean sharesEpoch) {}
 
-    ProduceRequests(Links links, Leaders leaders, SendLimits limits, Accumulator gathered, ProducerIdentity identity,
-            SendObserver observer) {
+    ProduceRequests(Links links, Leaders leaders, SendLimits limits, ProducerIdentity identity, SendObserver observer) {
         this.links = links;
         this.leaders = leaders;
         this.limits = limits;
-        this.gathered = gathered;
         this.identity = identity;
         this.observer = observer;
     }
@@ -47,7 +43,7 @@ final class ProduceRequests {
         long sentNanos = links.nowNanos();
         var topics = new LinkedHashMap<String, List<ProduceRequest.Partition>>();
         for (ProducerBatch batch : leaving.batches) {
-            if (!batch.isBuilt()) free(batch.build(head(batch)));
+            if (!batch.isBuilt()) batch.build(head(batch));
             topics.computeIfAbsent(batch.lane.topic(), _ -> new ArrayList<>())
                     .add(new ProduceRequest.Partition(batch.lane.partition(), batch.bytes()));
             observer.batchSent(batch.lane.topic(), batch.count(), batch.bytes().remaining(), batch.plainSize(),
@@ -85,11 +81,5 @@ final class ProduceRequests {
         Head head = Head.DEFAULT.withCompression(limits.compression())
                 .withTransactional(limits.transactionalId() != null);
         return limits.idempotent() ? identity.head(head, batch) : head;
-    }
-
-    private void free(BatchBuilder builder) {
-        synchronized (gathered) {
-            gathered.keep(builder);
-        }
     }
 }

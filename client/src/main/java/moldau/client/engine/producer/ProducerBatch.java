@@ -26,7 +26,7 @@ final class ProducerBatch {
     private final List<Receipt> records = new ArrayList<>();
     private BatchBuilder builder;
     private ByteBuffer built;
-    private int builtPlainSize;
+    private int plainSize = Batch.HEADER_SIZE;
     private long[] timestamps = new long[16];
     /// Of records that have a [SharedReceipt]; null if none has.
     private long[] tags;
@@ -37,6 +37,8 @@ final class ProducerBatch {
     long turn;
     int sequence = Batch.NO_SEQUENCE;
     int tries;
+    /// A request holds its bytes, also if it was given up meanwhile.
+    boolean isUnderWay;
     /// It was sent under its number, and nobody said that it was not written: under another number
     /// it might be written twice.
     boolean isUncertain;
@@ -66,6 +68,7 @@ final class ProducerBatch {
             tags[index] = tag;
         }
         builder.append(timestampMs, event.key(), event.value(), event.headers());
+        plainSize = builder.plainSize();
         records.add(receipt);
     }
 
@@ -76,7 +79,7 @@ final class ProducerBatch {
         try (var read = new Records()) {
             read.over(new Batch().wrap(built));
             for (int i = 0; read.next(); i++) {
-                boolean goesFirst = i == 0 || i < count() - 1 && first.plainSize() < builtPlainSize / 2;
+                boolean goesFirst = i == 0 || i < count() - 1 && first.plainSize() < plainSize / 2;
                 (goesFirst ? first : second).append(event(read), read.timestamp(), records.get(i), tag(i));
             }
         }
@@ -111,7 +114,7 @@ final class ProducerBatch {
 
     /// Bytes of the batch before compression.
     int plainSize() {
-        return builder == null ? builtPlainSize : builder.plainSize();
+        return plainSize;
     }
 
     boolean hasSequence() {
@@ -122,24 +125,24 @@ final class ProducerBatch {
         return built != null;
     }
 
-    /// @return the builder, for another batch
-    BatchBuilder build(Head head) {
+    /// Its bytes stay in the builder.
+    void build(Head head) {
         assert count() > 0 : "an empty batch for " + lane;
-        builtPlainSize = builder.plainSize();
-        built = builder.build(head);
-        return takeBuilder();
+        built = builder.buildInPlace(head);
     }
 
-    /// For a batch that will never be sent. Shared receipts are told of its records, so it keeps their bytes.
-    ///
-    /// @return the builder, for another batch
-    BatchBuilder giveUp() {
-        return tags == null ? takeBuilder() : build(Head.DEFAULT);
+    /// For a batch that has failed. Shared receipts are told of its records, so it keeps their bytes.
+    void giveUp() {
+        assert !isUnderWay : "a batch of " + lane + " may be in the hands of its compressor";
+        builder.close();
     }
 
-    private BatchBuilder takeBuilder() {
+    /// For a batch that is written, or split.
+    BatchBuilder takeBuilder() {
+        assert !isUnderWay && builder != null : "the bytes of a batch of " + lane + " are not free";
         BatchBuilder free = builder;
         builder = null;
+        built = null;
         return free;
     }
 
@@ -191,7 +194,7 @@ final class ProducerBatch {
 
     /// Gives each record a receipt of its own.
     private void unshare() {
-        if (built == null) giveUp().close();
+        if (built == null) build(Head.DEFAULT);
         try (var read = new Records()) {
             read.over(new Batch().wrap(built));
             for (int i = 0; read.next(); i++) {

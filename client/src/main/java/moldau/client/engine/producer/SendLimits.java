@@ -8,13 +8,15 @@ import moldau.wire.batch.Compression;
 
 /// The settings of a producer that count while sending.
 ///
+/// @param grownBatchBytes what a batch may grow to while another of its partition waits before it
 /// @param transactionalId null for a producer without transactions
 record SendLimits(
-        int batchBytes, long lingerNanos, long bufferBytes, long blockMs, int requestBytes,
+        int batchBytes, int grownBatchBytes, long lingerNanos, long bufferBytes, long blockMs, int requestBytes,
         long deliveryNanos, int retries, int underWayMax, short acks, int requestTimeoutMs,
         boolean idempotent, Compression compression, String transactionalId, int transactionTimeoutMs) {
     /// So many batches of a producer a broker remembers, and knows if they come again.
     private static final int REMEMBERED = 5;
+    private static final int GROWN_BATCH_BYTES = 128 << 10;
 
     /// @throws IllegalArgumentException if they contradict each other
     static SendLimits of(Settings s, ProducerEngine.Face face) {
@@ -31,7 +33,7 @@ record SendLimits(
             case ZSTD -> new Compression(codec, s.get(ProducerSettings.COMPRESSION_ZSTD_LEVEL));
             case NONE, SNAPPY -> Compression.of(codec);
         };
-        return new SendLimits(s.get(ProducerSettings.BATCH_SIZE),
+        return new SendLimits(s.get(ProducerSettings.BATCH_SIZE), grownBatchBytes(s),
                 lingerMs(s) * 1_000_000,
                 s.get(ProducerSettings.BUFFER_MEMORY), s.get(ProducerSettings.MAX_BLOCK_MS),
                 s.get(ProducerSettings.MAX_REQUEST_SIZE),
@@ -40,6 +42,14 @@ record SendLimits(
                 s.get(ConnectionSettings.REQUEST_TIMEOUT_MS),
                 isIdempotent(s, acksCode), compression, s.find(ProducerSettings.TRANSACTIONAL_ID).orElse(null),
                 s.get(ProducerSettings.TRANSACTION_TIMEOUT_MS));
+    }
+
+    /// A partition that is behind catches up with fewer, larger batches, and no record waits longer for it. Whoever
+    /// names a size gets that one.
+    private static int grownBatchBytes(Settings s) {
+        int batchBytes = s.get(ProducerSettings.BATCH_SIZE);
+        if (s.isGiven(ProducerSettings.BATCH_SIZE)) return batchBytes;
+        return Math.max(batchBytes, Math.min(GROWN_BATCH_BYTES, s.get(ProducerSettings.MAX_REQUEST_SIZE) / 2));
     }
 
     /// As Kafka: idempotence that nobody asked for gives way to who wants fewer acks or no retries, and so plainly

@@ -13,7 +13,8 @@ public class RecordHeaders implements Headers {
     private static final Header[] NONE = {};
 
     private List<Header> headers;
-    private volatile boolean readOnly;
+    /// Plain, as the list is: whoever hands a record to another thread publishes both.
+    private boolean readOnly;
 
     public RecordHeaders() {
     }

@@ -1,0 +1,37 @@
+package moldau.client.engine.producer;
+
+import java.util.ArrayDeque;
+import moldau.wire.batch.BatchBuilder;
+
+/// Builders that their batches need no more, with the arrays that they have grown to. Guarded by the [Accumulator]'s
+/// monitor.
+final class SpareBuilders {
+    /// Each may hold a compressor, whose memory is not counted.
+    private static final int KEPT_MAX = 64;
+    private static final long KEPT_BYTES_MAX = 16 << 20;
+
+    private final ArrayDeque<BatchBuilder> spare = new ArrayDeque<>();
+    private long keptBytes;
+    private boolean isClosed;
+
+    BatchBuilder take() {
+        if (spare.isEmpty()) return new BatchBuilder();
+        BatchBuilder builder = spare.removeLast();
+        keptBytes -= builder.capacity();
+        return builder;
+    }
+
+    void give(BatchBuilder builder) {
+        if (isClosed || spare.size() >= KEPT_MAX || keptBytes + builder.capacity() > KEPT_BYTES_MAX) {
+            builder.close();
+            return;
+        }
+        keptBytes += builder.capacity();
+        spare.addLast(builder);
+    }
+
+    void close() {
+        isClosed = true;
+        while (!spare.isEmpty()) take().close();
+    }
+}
