@@ -3,7 +3,6 @@ package moldau.wire.conversation;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import moldau.base.fault.Malformed;
 
 /// Cuts a stream of bytes into frames that their taker keeps: each is copied once, to an array of its own.
 /// [FrameReader] is for frames that are borrowed.
@@ -31,7 +30,7 @@ final class KeptFrames {
 
     /// Takes all that remains in `borrowed`.
     ///
-    /// @throws Malformed when a size is negative or over the limit: close the connection
+    /// @throws moldau.base.fault.Malformed when a size is negative or over the limit: close the connection
     void bytes(ByteBuffer borrowed) {
         while (borrowed.hasRemaining()) {
             if (frame == null) readSize(borrowed);
