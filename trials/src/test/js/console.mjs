@@ -66,6 +66,8 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
   await see(text, 'a record')
   await page.goto(`${address}/groups`)
   await see(group, 'groups')
+  await page.goto(`${address}/history`)
+  await see('Size of logs', 'history')
   await page.goto(`${address}/cluster`)
   await see('127.0.0.1', 'cluster')
 

@@ -48,7 +48,10 @@ await cluster.getByRole('combobox').fill('log.retention.hours')
 await cluster.getByRole('option').first().click()
 await cluster.locator('#conf').getByText('log.retention.hours', { exact: true }).waitFor()
 
-const pages = [records, groups, topics, cluster]
+const history = await open('history')
+await history.getByText('Busiest topics').waitFor()
+
+const pages = [records, groups, topics, cluster, history]
 process.kill(Number(pid), 'SIGSTOP')
 try {
   for (const page of pages) await page.getByText(/No connection.*What you see is from/).waitFor()

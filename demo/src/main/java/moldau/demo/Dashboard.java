@@ -6,24 +6,28 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import moldau.console.http.Call;
 import moldau.console.http.Events;
+import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
 import moldau.streams.KafkaStreams;
+import moldau.streams.errors.InvalidStateStoreException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Tells the analytics page what the program's stores hold: all of it once a second, and in between how many
-/// there are, so that whoever clicks sees the count go up at once.
+/// Tells the analytics page what the program's stores hold: the news once a second, and in between how many
+/// views there are, so that whoever clicks sees the count go up at once; and when it asks, a [Breakdown].
 final class Dashboard {
     private static final JsonFactory JSON = new JsonFactory();
 
     private static final int COUNTS_A_SECOND = 8;
     private static final long STEP_MS = 1_000 / COUNTS_A_SECOND;
 
+    private static final long SPAN_MAX_MS = 30 * 60_000;
+
     private final KafkaStreams streams;
     private final Sent sent;
     private final Nodes nodes;
-    private Map<Long, Long> views = Map.of();
+    private final long startedMs = System.currentTimeMillis();
     private String news = "";
     private long toldAtMs;
     private String count = "";
@@ -37,6 +41,7 @@ final class Dashboard {
 
     void answerOn(Routes routes) {
         routes.get("/api/analytics/news", this::tell)
+                .get("/api/analytics/views", this::breakDown)
                 .post("/api/analytics/nodes/{id}/kill", call -> play(call, true))
                 .post("/api/analytics/nodes/{id}/start", call -> play(call, false));
     }
@@ -50,6 +55,25 @@ final class Dashboard {
             else events.send(isAll ? "site" : "count", now);
             TimeUnit.MILLISECONDS.sleep(STEP_MS - System.currentTimeMillis() % STEP_MS);
         }
+    }
+
+    /// `?last=300000` or `?from=MS&to=MS`, and for a filter `&country=DE`.
+    private void breakDown(Call call) throws IOException {
+        long windowMs = SiteAnalytics.STEP.toMillis();
+        long nowMs = System.currentTimeMillis();
+        long toMs = Math.min(nowMs, call.number("to", nowMs, 2 * SPAN_MAX_MS + windowMs, Long.MAX_VALUE));
+        long fromMs = call.number("from", toMs - call.number("last", SPAN_MAX_MS, 1, SPAN_MAX_MS), 0, Long.MAX_VALUE);
+        toMs -= toMs % windowMs;
+        fromMs = Math.clamp(fromMs - fromMs % windowMs, toMs - SPAN_MAX_MS, toMs - windowMs);
+        long keptMs = nowMs - SiteAnalytics.KEPT.toMillis();
+        var breakdown = new Breakdown(fromMs, toMs, ViewKind.FACETS.stream().map(each -> call.query(each, "")).toList(),
+                Math.max(startedMs, keptMs));
+        try {
+            Tally.fill(breakdown, streams, call.query("to", null) == null ? toMs : toMs - windowMs);
+        } catch (InvalidStateStoreException e) {
+            throw new Refusal(409, "The program is reading its stores");
+        }
+        call.json(breakdown::write);
     }
 
     private synchronized String count() {
@@ -66,10 +90,9 @@ final class Dashboard {
     private synchronized String news() {
         long now = System.currentTimeMillis();
         if (now - toldAtMs < 500) return news;
-        Tally tally = Tally.of(streams, views);
+        Tally tally = Tally.of(streams);
         toldAtMs = now;
         if (tally == null) return "";
-        views = tally.views();
         news = json(tally, sent.due(now));
         return news;
     }
@@ -83,16 +106,7 @@ final class Dashboard {
             json.writeNumberProperty("sent", sent.count());
             json.writeNumberProperty("due", due);
             json.writeNumberProperty("counted", tally.counted());
-            counts(json, "pages", tally.pages());
-            counts(json, "sources", tally.sources());
-            counts(json, "countries", tally.countries());
-            counts(json, "devices", tally.devices());
-            json.writeArrayPropertyStart("steps");
-            for (String each : Visitors.STEPS) pair(json, each, tally.steps().getOrDefault(each, 0L));
-            json.writeEndArray();
-            json.writeNumberProperty("stepMs", SiteAnalytics.STEP.toMillis());
-            counts(json, "views", tally.views());
-            counts(json, "orders", tally.orders());
+            json.writeNumberProperty("people", tally.people());
             json.writeArrayPropertyStart("lately");
             for (Map.Entry<String, PageView> each : tally.lately()) lately(json, each);
             json.writeEndArray();
@@ -107,19 +121,6 @@ final class Dashboard {
             json.writeEndObject();
         }
         return text.toString();
-    }
-
-    private static void counts(JsonGenerator json, String name, Map<?, ? extends Number> counts) {
-        json.writeArrayPropertyStart(name);
-        counts.forEach((key, count) -> pair(json, key.toString(), count.longValue()));
-        json.writeEndArray();
-    }
-
-    private static void pair(JsonGenerator json, String name, long count) {
-        json.writeStartArray();
-        json.writeString(name);
-        json.writeNumber(count);
-        json.writeEndArray();
     }
 
     private static void lately(JsonGenerator json, Map.Entry<String, PageView> event) {

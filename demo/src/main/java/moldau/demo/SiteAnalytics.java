@@ -5,13 +5,16 @@ import static moldau.streams.kstream.Materialized.as;
 import java.time.Duration;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
+import moldau.client.common.utils.Bytes;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.Topology;
 import moldau.streams.kstream.Consumed;
 import moldau.streams.kstream.Grouped;
 import moldau.streams.kstream.KStream;
+import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.TimeWindows;
 import moldau.streams.state.Stores;
+import moldau.streams.state.WindowStore;
 
 /// Counts who is on a web site and what they do, from the topic `pageviews`.
 ///
@@ -20,6 +23,10 @@ import moldau.streams.state.Stores;
 final class SiteAnalytics {
     static final String VIEWS = "pageviews";
     static final Duration STEP = Duration.ofSeconds(10);
+    /// The longest span that the page shows, the one before it, and a little more.
+    static final Duration KEPT = Duration.ofMinutes(62);
+    /// Views may overtake each other by so much on their way, as when a node was killed.
+    private static final Duration LATE = Duration.ofMinutes(30);
     /// A visitor who does nothing for this long has left.
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -46,21 +53,10 @@ final class SiteAnalytics {
                 Stores.inMemoryKeyValueStore("seen"), text, Serdes.Long()));
         people.process(() -> new Present(PATIENCE), "present", "seen");
 
-        // How often each page was opened in every ten seconds.
-        people.groupBy((visitor, view) -> view.page(), Grouped.with("pages", text, PageView.SERDE))
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(STEP))
-                .count(as("pages"));
-
-        // How many came how far on their way to the till.
-        KStream<String, PageView> buyers = people.filter((visitor, view) -> !view.step().isEmpty());
-        buyers.groupBy((visitor, view) -> view.step(), Grouped.with("steps", text, PageView.SERDE))
-                .count(as("steps"));
-
-        // Orders of every ten seconds.
-        buyers.filter((visitor, view) -> view.step().equals(Visitors.PAID))
-                .groupBy((visitor, view) -> view.step(), Grouped.with("orders", text, PageView.SERDE))
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(STEP))
-                .count(as("orders"));
+        // How many views there were of each kind in every ten seconds.
+        people.groupBy((visitor, view) -> ViewKind.of(view).text(), Grouped.with("kinds", text, PageView.SERDE))
+                .windowedBy(TimeWindows.ofSizeAndGrace(STEP, LATE))
+                .count(Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("kinds").withRetention(KEPT));
         return builder.build();
     }
 }

@@ -32,7 +32,8 @@ export async function post(path, body) {
 
 /**
  * Asks again and again while the page is looked at; a hidden tab does no work. `draw` is given each
- * answer; while there is none the page says so. Returns a function that asks at once.
+ * answer; while there is none the page says so. Returns a function that asks at once. `path` may
+ * be a function that gives the path of the moment, or nothing while there is nothing to ask.
  */
 export function watch(path, everyMs, draw) {
   let timer,
@@ -40,14 +41,16 @@ export function watch(path, everyMs, draw) {
   const look = async () => {
     clearTimeout(timer);
     const mine = ++asked;
-    if (!document.hidden) {
-      const found = await get(path, { signal: AbortSignal.timeout(PATIENCE_MS) }).catch((fault) => {
+    const now = typeof path === 'function' ? path() : path;
+    if (!now) answered(path);
+    else if (!document.hidden) {
+      const found = await get(now, { signal: AbortSignal.timeout(PATIENCE_MS) }).catch((fault) => {
         if (mine === asked) failed(path, fault);
       });
       if (found && mine === asked) {
         answered(path);
         // What one answer does to the page must not end the asking.
-        queueMicrotask(() => draw(found));
+        queueMicrotask(() => draw(found, now));
       }
     }
     if (mine === asked) timer = setTimeout(look, everyMs);

@@ -43,7 +43,8 @@ export function spark(values, { w = 72, h: height = 20, tone, fill = true, floor
 
 /** A smooth line through points, without overshoot. */
 export function smooth(points) {
-  let d = `M${points[0][0]} ${points[0][1]}`;
+  // A point by itself is to be seen, too.
+  let d = `M${points[0][0]} ${points[0][1]}${points.length > 1 ? '' : 'm-1 0h2'}`;
   for (let i = 1; i < points.length; i++) {
     const [x0, y0] = points[i - 1],
       [x1, y1] = points[i],

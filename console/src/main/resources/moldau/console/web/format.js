@@ -1,7 +1,9 @@
 import { h } from './dom.js';
+import { onClock } from './zone.js';
 
 /* Numbers, sizes, times. Offsets may pass 2^53: they arrive as text and become BigInt. */
 const whole = new Intl.NumberFormat('en-GB');
+const days = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
 export const fmt = {
   int: (n) => whole.format(n),
   rate: (n) =>
@@ -38,12 +40,15 @@ export const fmt = {
     if (sec < 86400) return two(Math.floor(sec / 3600), 'h', Math.floor((sec % 3600) / 60), 'min');
     return two(Math.floor(sec / 86400), 'd', Math.floor((sec % 86400) / 3600), 'h');
   },
-  clock: (ms, millis) => {
-    const t = new Date(ms).toISOString();
-    return t.slice(11, millis ? 23 : 19);
+  /** These four are on the chosen clock, local or UTC. */
+  stamp: (ms) => new Date(onClock(ms)).toISOString().slice(0, 23).replace('T', ' '),
+  clock: (ms, millis) => fmt.stamp(ms).slice(11, millis ? 23 : 19),
+  day: (ms) => days.format(onClock(ms)),
+  between: (from, to) => {
+    const clock = (ms) => fmt.clock(ms).slice(0, to - from < 300e3 ? 8 : 5);
+    const day = fmt.day(to) === fmt.day(from) ? '' : `${fmt.day(to)}, `;
+    return `${fmt.day(from)}, ${clock(from)} to ${day}${clock(to)}`;
   },
-  day: (ms) =>
-    new Date(ms).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' }),
   iso: (ms) => new Date(ms).toISOString(),
 };
 

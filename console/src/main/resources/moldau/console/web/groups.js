@@ -1,6 +1,9 @@
-import { $, h, icon, put, s } from './dom.js';
+import { $, h, icon, put } from './dom.js';
 import { fmt, name } from './format.js';
-import { paths, spark, stretches } from './charts.js';
+import { spark } from './charts.js';
+import { filled, lineChart } from './timechart.js';
+import { timeRange } from './range.js';
+import { readTime, zoneName } from './zone.js';
 import { LATE_MS, frame } from './shell.js';
 import { get, post, watch } from './api.js';
 import { moldau } from './commands.js';
@@ -15,7 +18,28 @@ let groups = [],
   detail = null,
   measuredAt = 0;
 
-frame('groups');
+/** What the node remembers of a group, with the path by which that was asked. */
+let past = null,
+  hasPast = false;
+const range = timeRange(['4m', '1h', '24h', '7d', '30d'], '4m', () => {
+  lookBack();
+  draw();
+});
+const pastPath = () =>
+  hasPast &&
+  groups.some((g) => g.name === current) &&
+  `/api/history?${range.query()}&group=${encodeURIComponent(current)}`;
+const lookBack = watch(pastPath, 10_000, (course, path) => {
+  past = { course, path };
+  if (!document.querySelector('dialog')) draw();
+});
+
+frame('groups', (summary) => {
+  const isFirst = !hasPast;
+  hasPast = summary.node !== undefined;
+  range.picker.hidden = !hasPast;
+  if (isFirst) lookBack();
+});
 
 const tone = (ms) => (ms > LATE_MS ? 'var(--warn)' : null);
 const behind = (ms) => (ms < 0 ? '–' : fmt.span(ms / 1000));
@@ -60,60 +84,33 @@ function choose(group) {
   rows();
   draw();
   if (group) look();
+  lookBack();
 }
 
-/** Seconds behind in the last minutes. */
-function chart(g) {
-  const box = h('div.chart'),
-    height = 150,
-    low = height - 20;
-  const draw = () => {
-    const width = box.clientWidth;
-    if (!width) return;
-    const most = Math.max(...g.trend, NOISE_MS),
-      last = g.trend.length - 1;
-    const x = (i) => (i / last) * (width - 6),
-      y = (v) => low - (v / most) * (low - 14);
-    const { line, area } = paths(stretches(g.trend, x, y), low);
-    const ages = [4, 3, 2, 1, 0];
-    put(
-      box,
-      s(
-        'svg',
-        {
-          height,
-          role: 'img',
-          'aria-label': `Behind by ${behind(g.behindMs)}`,
-          '--tone': tone(g.behindMs) ?? 'var(--accent)',
-        },
-        s(
-          'g',
-          { class: 'axis' },
-          [0, most / 2, most].map((v) => [
-            s('line', { x1: 0, x2: width, y1: y(v), y2: y(v) }),
-            v > 0 && s('text', { x: 0, y: y(v) - 4 }, fmt.span(v / 1000)),
-          ]),
-          ages.map((age, i) =>
-            s(
-              'text',
-              {
-                x: x((i * last) / 4),
-                y: height - 3,
-                'text-anchor': ['start', 'middle', 'middle', 'middle', 'end'][i],
-              },
-              fmt.clock(measuredAt - (age * last * STEP_MS) / 4),
-            ),
-          ),
-        ),
-        s('path', { class: 'fillt', d: area }),
-        s('path', { class: 'linet', d: line }),
-        g.trend[last] >= 0 &&
-          s('circle', { class: 'dott', cx: x(last), cy: y(g.trend[last]), r: 4.5 }),
-      ),
-    );
-  };
-  new ResizeObserver(draw).observe(box);
-  return box;
+const chart = h('div.chart');
+const drawChart = lineChart(chart, range, {
+  label: 'Behind, by time',
+  format: behind,
+  floor: NOISE_MS,
+  isTime: true,
+});
+
+/** The last minutes are measured for this page; all else the node remembers. */
+function lately(g) {
+  const from = (Math.floor(measuredAt / STEP_MS) - g.trend.length + 1) * STEP_MS;
+  const known = past?.path === pastPath() && past.course,
+    own = { from, stepMs: STEP_MS, behindMs: g.trend };
+  const course =
+    range.is('4m') || !hasPast ? { ...own, behindMs: filled(own, 'behindMs', known) } : known;
+  chart.classList.toggle('waits', !course);
+  if (course)
+    drawChart(course, [
+      {
+        label: 'behind',
+        values: course.behindMs,
+        tone: tone(Math.max(...course.behindMs)) ?? undefined,
+      },
+    ]);
 }
 
 /** Retention that comes so soon is worth a word. */
@@ -212,6 +209,7 @@ function draw() {
   $('split').classList.toggle('open', !!g);
   if (!g) return put(box);
   const [first, rest] = why(g);
+  const focused = box.contains(document.activeElement) && document.activeElement;
   const topics = Map.groupBy(detail?.partitions ?? [], (p) => p.topic);
   put(
     box,
@@ -243,14 +241,17 @@ function draw() {
           'header',
           {},
           h('h2', {}, 'Behind, by time'),
-          h('span.faint', {}, `${fmt.int(g.records)} records`),
+          h('span.faint.grow', {}, `${fmt.int(g.records)} records now`),
+          range.picker,
         ),
-        chart(g),
+        chart,
       ),
       [...topics].map(([topic, parts]) => partitions(topic, parts)),
       detail?.members.length > 0 && members(detail.members),
     ),
   );
+  lately(g);
+  if (focused?.isConnected) focused.focus({ preventScroll: true });
 }
 
 /** Moving a group always shows where every partition would go before anything moves. */
@@ -260,21 +261,19 @@ function reset(g) {
     rows = [],
     wrong = '';
   const time = h('input', {
-    value: fmt
-      .iso(Date.now() - 3600e3)
-      .slice(0, 16)
-      .replace('T', ' '),
+    value: fmt.stamp(Date.now() - 3600e3).slice(0, 16),
     size: 16,
   });
   const count = h('input', { value: '-100', size: 8 });
   const asked = () => ({
     to: ways[way],
-    at: Date.parse(`${time.value.replace(' ', 'T')}Z`),
+    at: readTime(time.value),
     by: count.value,
   });
   const path = `/api/groups/${encodeURIComponent(g.name)}/reset`;
   const preview = async () => {
     try {
+      if (way === 'Time' && !asked().at) throw new Error('Write the time as 2026-11-01 03:00.');
       rows = (await post(path, { ...asked(), dry: true })).partitions;
       wrong = '';
     } catch (fault) {
@@ -298,7 +297,7 @@ function reset(g) {
     const to = {
       start: 'start',
       end: 'end',
-      time: `@${time.value.replace(' ', 'T')}:00Z`,
+      time: `@${asked().at ? fmt.iso(asked().at).replace('.000', '') : 'TIME'}`,
       by: count.value,
     }[ways[way]];
     return moldau('group reset', g.name, '--to', to, '--dry-run');
@@ -335,7 +334,7 @@ function reset(g) {
         'div.row.wrap',
         {},
         h('div.seg', { role: 'group', 'aria-label': 'New place' }, Object.keys(ways).map(choice)),
-        way === 'Time' && h('label.field', {}, h('span.sr', {}, 'Time, UTC'), time),
+        way === 'Time' && h('label.field', {}, h('span.sr', {}, 'Time,'), time, zoneName),
         way === 'By records' && h('label.field', {}, h('span.sr', {}, 'Records'), count),
       ),
       h(
@@ -424,6 +423,7 @@ function told(found) {
   if (!groups.some((g) => g.name === current) && innerWidth > 900) current = groups[0].name;
   rows();
   if (current) look();
+  if (!past) lookBack();
 }
 
 $('q').oninput = rows;

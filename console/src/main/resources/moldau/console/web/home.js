@@ -5,10 +5,10 @@ import { LATE_MS, frame } from './shell.js';
 import { watch } from './api.js';
 import { moldau, script } from './commands.js';
 import { state } from './talk.js';
+import { timeRange } from './range.js';
+import { explorable, filled, gaps, timeAxis } from './timechart.js';
 
 const STEP_MS = 2000;
-/** Retention that overtakes a group within this time is worth a colour. */
-const LOSS_MS = 6 * 3600e3;
 let traffic = [];
 let isLive = true;
 /** How busy the node is that has this page; without moments if that is not known. */
@@ -16,6 +16,14 @@ let pulse = { moments: [] };
 /** Whether that node is the whole cluster. */
 let isAlone = true;
 let heardAt = 0;
+/** What the node remembers of the chosen time; null until it has said. */
+let past = null;
+let hasPast = false;
+const range = timeRange(['2m', '1h', '24h', '7d', '30d'], '2m', () => {
+  past = null;
+  lookBack();
+  drawFlow();
+});
 
 const link = (text, href, tone) => h(`a.${tone}`, { href }, text);
 const many = (n, one, more) => `${fmt.int(n)} ${n === 1 ? one : more}`;
@@ -23,9 +31,28 @@ const many = (n, one, more) => `${fmt.int(n)} ${n === 1 ? one : more}`;
 const areDown = ({ down }) =>
   down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
 
+const GRAVE = ['disk-fills', 'retention-overtakes'];
+const HEADLINE_WARNINGS = 2;
+const toGroup = (group) => `groups?group=${encodeURIComponent(group)}`;
+
+/** The node's warnings. Missing copies are said at once, as the cluster tells them, and so not twice. */
+const warnings = (it) =>
+  it.warnings
+    .filter((each) => each.rule !== 'replicas-missing')
+    .map((each) => ({
+      ...each,
+      tone: GRAVE.includes(each.rule) ? 'bad' : 'warn',
+      href: each.group ? toGroup(each.group) : each.rule === 'disk-fills' ? 'history' : 'cluster',
+    }));
+
+/** Groups that are behind, and of which no warning says more. */
+const lateGroups = (it) =>
+  it.behind.filter((g) => g.behindMs > LATE_MS && !it.warnings.some((w) => w.group === g.name));
+
 /** One sentence that a tired person understands. */
 function health(it) {
-  const late = it.behind.filter((g) => g.behindMs > LATE_MS);
+  const late = lateGroups(it),
+    warned = warnings(it);
   const all = it.brokers === 1 ? 'The broker is up' : `All ${it.brokers} brokers are up`;
   const said = [it.down.length ? link(areDown(it), 'cluster', 'bad') : all];
   if (it.leaderless)
@@ -40,13 +67,14 @@ function health(it) {
     said.push(
       link(many(it.missing, 'partition misses', 'partitions miss') + ' a copy', 'cluster', 'hot'),
     );
-  if (late.length) {
-    const behind = ` is ${fmt.span(late[0].behindMs / 1000)} behind`;
+  for (const { title, href, tone } of warned.slice(0, HEADLINE_WARNINGS))
+    said.push(link(title[0].toLowerCase() + title.slice(1), href, tone));
+  if (warned.length > HEADLINE_WARNINGS) said.push('more is worth a look');
+  else if (late.length)
     said.push([
-      link(late[0].name, `groups?group=${encodeURIComponent(late[0].name)}`, 'warn'),
-      behind,
+      link(late[0].name, toGroup(late[0].name), 'warn'),
+      ` is ${fmt.span(late[0].behindMs / 1000)} behind`,
     ]);
-  }
   if (said.length === 1)
     return [said[0], it.groups && !it.unmeasured ? ', and every group keeps up.' : '.'];
   return said
@@ -106,31 +134,45 @@ function figures(it) {
 }
 
 const MOMENTS = 60;
-/** The river: what was written in the last two minutes, and below the line what was read. */
+const showFlow = explorable($('flow'), range, 'Traffic');
+
+/** Of a lone node bytes in both directions are known, of a cluster the records that all its nodes take. */
+function lastMinutes() {
+  const known = pulse.moments,
+    none = Array(MOMENTS - known.length).fill(-1),
+    course = { from: (Math.floor(heardAt / STEP_MS) - MOMENTS) * STEP_MS, stepMs: STEP_MS };
+  const of = (key) => none.concat(known.map((each) => each[key]));
+  if (!isAlone || !hasPast) return { ...course, recordsIn: traffic };
+  for (const key of ['bytesIn', 'bytesOut'])
+    course[key] = filled({ ...course, [key]: of(key) }, key, past);
+  return course;
+}
+
+/** The river: what was written, and below the line what was read. */
 function drawFlow() {
   const box = $('flow');
   if (!box?.clientWidth || !traffic.length) return;
-  const known = pulse.moments,
-    none = Array(MOMENTS - known.length).fill(-1);
-  const both = known.length > 1 && isAlone;
-  const ins = both ? none.concat(known.map((m) => m.bytesIn)) : traffic;
-  const outs = both ? none.concat(known.map((m) => m.bytesOut)) : [];
+  const isLately = range.is('2m') || !hasPast,
+    course = isLately ? lastMinutes() : past;
+  box.classList.toggle('waits', !course);
+  if (!course) return;
+  const both = !!course.bytesIn,
+    ins = course.bytesIn ?? course.recordsIn,
+    outs = course.bytesOut ?? [];
   const say = (n) =>
-    n < 0
-      ? 'not measured yet'
-      : both
-        ? `${fmt.bytes(Math.round(n))}/s`
-        : `${fmt.rate(n)} records/s`;
+    n < 0 ? 'not measured' : both ? `${fmt.bytes(Math.round(n))}/s` : `${fmt.rate(n)} records/s`;
+  const peak = (what, list) =>
+    Math.max(...list) >= 0 &&
+    `${what}${!isLately && !isAlone ? ` at node ${past.node}` : ''}, up to ${say(Math.max(...list))}`;
   const width = box.clientWidth,
-    height = width < 600 ? 150 : 190;
+    height = width < 600 ? 150 : 190,
+    edge = width < 600 ? 16 : 24;
   const low = height - 22,
     most = Math.max(...ins, 1),
-    mostOut = Math.max(...outs, 1),
-    last = ins.length - 1;
-  const room = low - 26,
-    shore = both ? 26 + (room * most) / (most + mostOut) : low,
-    scale = both ? room / (most + mostOut) : room / most;
-  const x = (i) => (i / last) * width;
+    mostOut = both ? Math.max(...outs, 1) : 0;
+  const scale = (low - 26) / (most + mostOut),
+    shore = 26 + most * scale;
+  const x = (i) => (i / Math.max(1, ins.length - 1)) * width;
   const shape = (list, sign, part) =>
     paths(
       stretches(list, x, (v) => shore + sign * v * scale * part),
@@ -142,46 +184,25 @@ function drawFlow() {
     s('path', { class: 'eddy', d: shape(list, sign, 0.33).line }),
     s('path', { class: far, d: shape(list, sign, 1).line }),
   ];
-  const ages = width < 600 ? [120, 60, 0] : [120, 90, 60, 30, 0];
-  put(
-    box,
+  const picture = s(
+    'svg',
+    { height, role: 'img', 'aria-label': peak('Written', ins) || 'Not measured' },
+    gaps(ins, x, 26, low),
+    bank(ins, -1, 'in', 'shore'),
+    both && bank(outs, 1, 'out', 'shore far'),
+    s('g', { class: 'axis' }, s('line', { x1: 0, x2: width, y1: shore, y2: shore })),
     s(
-      'svg',
-      {
-        height,
-        role: 'img',
-        'aria-label': `Written ${say(ins[last])} now, ${say(Math.max(...ins))} at most${both ? `; read ${say(outs[last])}` : ''}`,
-      },
-      bank(ins, -1, 'in', 'shore'),
-      both && bank(outs, 1, 'out', 'shore far'),
-      s(
-        'g',
-        { class: 'bank' },
-        s(
-          'text',
-          { x: width < 600 ? 16 : 24, y: 16 },
-          `${both ? 'written, ' : ''}${say(Math.max(...ins))}`,
-        ),
-        both &&
-          s('text', { x: width < 600 ? 16 : 24, y: low - 6 }, `read, ${say(Math.max(...outs))}`),
-      ),
-      s(
-        'g',
-        { class: 'axis' },
-        s('line', { x1: 0, x2: width, y1: shore, y2: shore }),
-        ages.map((age, i) =>
-          s(
-            'text',
-            {
-              x: Math.min(width - 24, Math.max(24, (i / (ages.length - 1)) * width)),
-              y: height - 4,
-              'text-anchor': i === 0 ? 'start' : i === ages.length - 1 ? 'end' : 'middle',
-            },
-            fmt.clock(heardAt - age * 1000),
-          ),
-        ),
-      ),
+      'g',
+      { class: 'bank' },
+      s('text', { x: edge, y: 16 }, peak('written', ins)),
+      both && s('text', { x: edge, y: low - 6 }, peak('read', outs)),
     ),
+    timeAxis(course, ins.length, width, height - 4),
+  );
+  showFlow(picture, course, ins.length, (i) =>
+    ins[i] < 0
+      ? [['Not measured']]
+      : [['written', say(ins[i])], ...(both ? [['read', say(outs[i])]] : [])],
   );
 }
 
@@ -206,21 +227,15 @@ function look(it) {
       'cluster',
       '',
     ]);
-  for (const g of it.behind.filter((each) => each.behindMs > LATE_MS))
+  for (const { tone, title, detail, href, since } of warnings(it))
+    found.push([tone, title, detail, href, `for ${fmt.span(Math.max(0, it.at - since) / 1000)}`]);
+  for (const g of lateGroups(it))
     found.push([
       'warn',
       `${g.name} is behind`,
       `${many(g.records, 'record waits', 'records wait')} to be read.${g.state === 'Empty' ? ' Nobody is reading.' : ''}`,
-      `groups?group=${encodeURIComponent(g.name)}`,
+      toGroup(g.name),
       fmt.span(g.behindMs / 1000),
-    ]);
-  for (const g of it.behind.filter((each) => each.leftMs >= 0 && each.leftMs < LOSS_MS))
-    found.unshift([
-      'bad',
-      `${g.name} is about to lose records`,
-      'Retention deletes them before the group has read them.',
-      `groups?group=${encodeURIComponent(g.name)}`,
-      g.leftMs ? `in ${fmt.span(g.leftMs / 1000)}` : 'now',
     ]);
   const tones = { bad: 'var(--bad)', warn: 'var(--warn)', hot: 'var(--accent)' };
   put(
@@ -239,7 +254,7 @@ function look(it) {
               }),
               h('b.cut', {}, what),
               h('span.grow'),
-              h('span.faint', {}, since),
+              h('span.faint.since', {}, since),
             ),
             h('p.soft', {}, why),
           ),
@@ -289,7 +304,7 @@ function firstRun() {
 
 let isFirstRun = false;
 function told(it) {
-  const isEmpty = !it.topics && !it.groups && !it.down.length;
+  const isEmpty = !it.topics && !it.groups && !it.down.length && !it.warnings.length;
   if (isFirstRun && !isEmpty) location.reload();
   if (isFirstRun) return;
   if (isEmpty) {
@@ -301,6 +316,10 @@ function told(it) {
   if (!isLive) return;
   traffic = it.traffic;
   isAlone = it.brokersInAll === 1;
+  const isFirst = !hasPast;
+  hasPast = it.node !== undefined;
+  range.picker.hidden = !hasPast;
+  if (isFirst) lookBack();
   put($('health'), health(it));
   figures(it);
   look(it);
@@ -314,6 +333,15 @@ const setLive = (on) => {
 };
 $('live').onclick = () => setLive(!isLive);
 setLive(true);
+$('span').append(range.picker);
+const lookBack = watch(
+  () => hasPast && `/api/history?${range.query()}`,
+  10_000,
+  (course) => {
+    past = course;
+    drawFlow();
+  },
+);
 frame('home', told);
 watch('/api/pulse', STEP_MS, (now) => (pulse = now));
 new ResizeObserver(drawFlow).observe($('flow'));

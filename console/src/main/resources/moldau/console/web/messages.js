@@ -24,6 +24,7 @@ function tabs(info) {
     ['records', 'Records', '', here],
     ['partitions', 'Partitions', fmt.int(info.partitions.length), `${here}&tab=partitions`],
     ['groups', 'Groups', fmt.int(info.readers.length), group],
+    ['history', 'History', '', `history${here}`],
     ['settings', 'Settings', changed ? `${changed} changed` : '', `${here}&tab=settings`],
   ];
   $('tabs').append(

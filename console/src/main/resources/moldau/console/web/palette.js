@@ -4,6 +4,7 @@ import { fmt } from './format.js';
 import { get } from './api.js';
 import { copy } from './talk.js';
 import { flipTheme } from './theme.js';
+import { flipZone, isLocal } from './zone.js';
 
 const PAGES = [
   ['home', 'Home', 'home'],
@@ -22,6 +23,13 @@ async function everything() {
   const things = [
     { kind: 'Do', icon: 'plus', text: 'Create a topic', href: 'topics?new=1' },
     { kind: 'Do', icon: 'moon', text: 'Switch light and dark', also: 'theme', act: flipTheme },
+    {
+      kind: 'Do',
+      icon: 'history',
+      text: `Show times in ${isLocal ? 'UTC' : 'local time'}`,
+      also: 'zone',
+      act: flipZone,
+    },
   ];
   if (summary.bootstrap)
     things.push({
@@ -32,6 +40,8 @@ async function everything() {
       act: () => copy(summary.bootstrap),
     });
   for (const [sign, text, href] of PAGES) things.push({ kind: 'Pages', icon: sign, text, href });
+  if (summary.node !== undefined)
+    things.push({ kind: 'Pages', icon: 'history', text: 'History', href: 'history' });
   for (const g of groups.groups ?? [])
     things.push({
       kind: 'Groups',

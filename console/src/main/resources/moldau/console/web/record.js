@@ -84,7 +84,7 @@ export function whole(topic, record, sameKey) {
     [
       'Written',
       [
-        fmt.iso(record.at).slice(0, 23).replace('T', ' '),
+        fmt.stamp(record.at),
         h('span.faint', {}, `  ${fmt.span(Math.max(0, Date.now() - record.at) / 1000)} ago`),
       ],
     ],

@@ -5,12 +5,14 @@ import { post, watch } from './api.js';
 import { copy, say } from './talk.js';
 import { flipTheme } from './theme.js';
 import { openPalette } from './palette.js';
+import { flipZone, zoneName } from './zone.js';
 
 const PAGES = [
   ['home', 'Home', 'h'],
   ['topics', 'Topics', 't'],
   ['groups', 'Groups', 'g'],
   ['cluster', 'Cluster', 'c'],
+  ['history', 'History', 'y'],
 ];
 /** Behind by more than this is worth a colour. */
 export const LATE_MS = 60_000;
@@ -45,6 +47,11 @@ export function frame(current, told = () => {}) {
       h('span.n', { id: `n-${id}` }),
     );
   const address = h('button.copyline', { title: 'Copy' });
+  const zone = h(
+    'button.copyline',
+    { onclick: flipZone, title: 'Switch between local time and UTC (z)' },
+    `Times in ${zoneName}`,
+  );
   const who = h('div.row', { hidden: true });
   document.body.prepend(
     h('a.skip', { href: '#main' }, 'Skip to content'),
@@ -62,7 +69,7 @@ export function frame(current, told = () => {}) {
         h('span', {}, 'Clients connect to'),
         address,
         who,
-        h('div.row', {}, h('span', {}, 'Times in UTC'), theme('.tiny')),
+        h('div.row', {}, zone, theme('.tiny')),
       ),
     ),
   );
@@ -88,6 +95,10 @@ export function frame(current, told = () => {}) {
     const late = summary.behind.filter((g) => g.behindMs > LATE_MS).length;
     $('n-groups').textContent = late ? `${late} behind` : fmt.int(summary.groups);
     $('n-groups').classList.toggle('warn', late > 0);
+    $('n-home').textContent = summary.warnings.length ? fmt.int(summary.warnings.length) : '';
+    $('n-home').classList.add('warn');
+    // Only a node has a history, and the pages of a demo are not a node's.
+    $('n-history').parentNode.hidden = summary.node === undefined;
     if (summary.pages.length && !$('more-pages').firstChild)
       $('more-pages').append(
         h('div.sep'),
@@ -114,7 +125,12 @@ addEventListener('keydown', (e) => {
     }
   }
   if (e.key === '?')
-    say('Ctrl K find · / filter · j k move · Enter open · g then h t g c: go to a page');
+    say(
+      'Ctrl K find · / filter · j k move · Enter open · g then h t g c y: go to a page · z local time or UTC' +
+        ' · charts: + − zoom, [ ] move, 0 now',
+      8000,
+    );
+  if (e.key === 'z') flipZone();
   if (e.key === 'g' && Date.now() - lead > 900) {
     lead = Date.now();
     return;

@@ -1,11 +1,11 @@
 import { h, icon, put } from './dom.js';
 
 let toastTimer;
-export function say(text) {
+export function say(text, forMs = 2200) {
   document.querySelector('.toast')?.remove();
   clearTimeout(toastTimer);
   document.body.append(h('div.toast', { role: 'status' }, text));
-  toastTimer = setTimeout(() => document.querySelector('.toast')?.remove(), 2200);
+  toastTimer = setTimeout(() => document.querySelector('.toast')?.remove(), forMs);
 }
 export async function copy(text, what = 'Copied') {
   try {

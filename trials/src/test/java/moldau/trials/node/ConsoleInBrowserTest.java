@@ -2,7 +2,9 @@ package moldau.trials.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,32 @@ class ConsoleInBrowserTest {
         try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address)) {
             fill(node.bootstrap());
             Browser.walk(home, "truth.mjs", address, "hostile", "readers", node.bootstrap(), "" + node.process().pid());
+        }
+    }
+
+    /// The browser says when what is to happen to the node, by asking a server of this test.
+    @Test
+    void norThroughAFullDiskAKillAndAStop() throws Exception {
+        String address = "http://127.0.0.1:" + FreePort.next();
+        String[] settings = {"moldau.http.listeners=" + address, "log.dirs=" + home.resolve("disk/data")};
+        HttpServer fate = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        try (var disk = new SmallDisk(home.resolve("disk"));
+                NodeProcess node = NodeProcess.in(home).within(disk.entrance()).start(settings)) {
+            fill(node.bootstrap());
+            fate.createContext("/", call -> {
+                switch (call.getRequestURI().getPath()) {
+                    case "/fill" -> disk.fill();
+                    case "/empty" -> disk.empty();
+                    case "/kill" -> node.kill();
+                    case "/stop" -> node.stop();
+                    default -> node.start(settings);
+                }
+                call.sendResponseHeaders(204, -1);
+            });
+            fate.start();
+            Browser.walk(home, "faults.mjs", address, "hostile", "readers", "" + fate.getAddress().getPort());
+        } finally {
+            fate.stop(0);
         }
     }
 

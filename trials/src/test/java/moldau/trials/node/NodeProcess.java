@@ -46,6 +46,12 @@ public final class NodeProcess implements AutoCloseable {
         return this;
     }
 
+    /// It is started by this command, which takes the node's own as its last words and becomes it.
+    NodeProcess within(List<String> command) {
+        wrapper.addAll(command);
+        return this;
+    }
+
     /// Starts and waits until it says that it has.
     ///
     /// @param more lines of server.properties
