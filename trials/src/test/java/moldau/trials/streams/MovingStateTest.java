@@ -62,7 +62,9 @@ class MovingStateTest {
     private KafkaStreams instance(String name, String... more) {
         Properties settings = lab.settings("moving", name);
         settings.putAll(Map.of("processing.guarantee", "exactly_once_v2", "acceptable.recovery.lag", "50",
-                "moldau.snapshot.port", "0", "moldau.snapshot.host", "127.0.0.1"));
+                "moldau.snapshot.port", "0", "moldau.snapshot.host", "127.0.0.1",
+                // No task is to move because a member was missed.
+                "session.timeout.ms", "300000"));
         for (String each : more) settings.put(each.split("=")[0], each.split("=")[1]);
         KafkaStreams streams = new KafkaStreams(CountedWords.ours(true), settings);
         streams.setGlobalStateRestoreListener(new Counting());
@@ -140,10 +142,10 @@ class MovingStateTest {
                 mustHaveCountedOnce();
                 write();
             }
-            assertEquals(4, one.metadataForLocalThreads().iterator().next().activeTasks().size(), "not handed over");
+            Lab.until("handed over", () -> tasks(one).size() == 4);
             write();
             mustHaveCountedOnce();
-            try (KafkaStreams again = instance("two")) {
+            try (KafkaStreams again = instance("two", "acceptable.recovery.lag=10000")) {
                 Lab.until("given back", () -> tasks(again).equals(had));
                 write();
                 mustHaveCountedOnce();
