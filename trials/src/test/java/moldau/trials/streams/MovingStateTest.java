@@ -155,6 +155,21 @@ class MovingStateTest {
     }
 
     @Test
+    void membersOfAStreamsGroupCopyStateToo() throws Exception {
+        write();
+        lab.admin().alterConfigs(Admin.GROUP, "moving",
+                List.of(new Admin.ConfigOp("streams.num.standby.replicas", Admin.ConfigOp.SET, "1")));
+        try (KafkaStreams _ = instance("one", "group.protocol=streams")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams two = instance("two", "group.protocol=streams")) {
+                Lab.until("copied", () -> two.allLocalStorePartitionLags().getOrDefault("counts", Map.of()).values()
+                        .stream().filter(each -> each.offsetLag() < 10).count() >= 2);
+                assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
+            }
+        }
+    }
+
+    @Test
     void stateOfAChangelogThatWasMadeAnewIsNeitherTakenNorKept() throws Exception {
         write();
         try (KafkaStreams one = instance("one", "processing.guarantee=at_least_once")) {

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Event;
@@ -31,13 +34,16 @@ class StateBenchmark {
     private static final String GUARANTEE = System.getProperty("guarantee", "exactly_once_v2");
     private static final boolean HAS_PEER = Boolean.parseBoolean(System.getProperty("kafka", "true"));
     private static final String APPLICATION = "large";
+    private static final Pattern NEEDED = Pattern.compile(
+            "classes$|moldau-|rocksdbjni|slf4j-api|logback|kafka-(streams|clients)|jackson-(core|databind|annot)|lz4"
+                    + "|zstd|snappy|aircompressor");
     private static final long WORK_MS = 3_000;
     private static final long PATIENCE_MS = 600_000;
 
     @TempDir
     Path home;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<Process> processes = new CopyOnWriteArrayList<>();
     private NodeProcess node;
     private Lab lab;
     private SteadyLoad load;
@@ -45,6 +51,7 @@ class StateBenchmark {
     private record Started(Process process, Path log, long atMs) {}
 
     private void prepare() throws IOException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(Process::destroyForcibly)));
         node = NodeProcess.in(Files.createDirectories(home.resolve("node")))
                 .start("log.cleaner.enable=false", "transaction.state.log.num.partitions=3");
         lab = Lab.on(node, home);
@@ -154,7 +161,7 @@ class StateBenchmark {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx1G",
                 "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "-Dtasks=" + tasks,
                         "-Djava.io.tmpdir=" + home,
-                "-cp", NodeProcess.classPath(), LargeStateProcess.class.getName(), library,
+                "-cp", classPath(), LargeStateProcess.class.getName(), library,
                 "application.id=" + APPLICATION, "bootstrap.servers=" + lab.address(),
                 "state.dir=" + home.resolve(instance), "processing.guarantee=" + GUARANTEE, "num.standby.replicas=1",
                 "moldau.snapshot.port=0", "moldau.snapshot.host=127.0.0.1", "moldau.snapshot.bytes.per.second=-1"));
@@ -163,6 +170,12 @@ class StateBenchmark {
         long atMs = SteadyLoad.nowMs();
         processes.add(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
         return new Started(processes.getLast(), log, atMs);
+    }
+
+    /// What a program has, rather than the hundreds of jars of these tests, each of which a start would open.
+    private static String classPath() {
+        return Stream.of(NodeProcess.classPath().split(File.pathSeparator)).filter(NEEDED.asPredicate())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static void end(Started instance) throws InterruptedException {

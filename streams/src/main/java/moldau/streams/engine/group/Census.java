@@ -86,17 +86,21 @@ public record Census(List<Process> processes) {
     private static Process process(StreamsGroups.Running group, List<StreamsGroupDescribeResponse.Member> threads) {
         Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
         Set<TaskId> standby = new TreeSet<>();
+        Set<TaskId> coming = new TreeSet<>();
         for (var each : threads) {
             for (TaskId task : ids(each.assignment().activeTasks())) {
                 active.put(task, group.inputs(Integer.toString(task.subtopology()), task.partition()));
             }
             standby.addAll(ids(each.assignment().standbyTasks()));
-            standby.addAll(ids(each.assignment().warmupTasks()));
+            coming.addAll(ids(each.assignment().warmupTasks()));
         }
+        standby.addAll(coming);
         var first = threads.getFirst();
+        Map<String, String> tags = new TreeMap<>();
+        for (var each : first.clientTags()) tags.put(each.key(), each.value());
         return new Process(UUID.fromString(first.processId()),
                 first.userEndpoint() == null ? "" : first.userEndpoint().host() + ":" + first.userEndpoint().port(),
-                first.clientHost(), threads.size(), active, standby, Set.of(), Announcement.NONE);
+                first.clientHost(), threads.size(), active, standby, coming, Announcement.of(tags));
     }
 
     private static List<TaskId> ids(List<StreamsGroupDescribeResponse.Tasks> rows) {

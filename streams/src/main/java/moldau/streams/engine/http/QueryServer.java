@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
+import moldau.streams.engine.store.CommittedReads;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -177,7 +178,8 @@ public final class QueryServer implements AutoCloseable {
         String hops = request.getHeaders().get(PeerInstances.HOPS);
         int passed = hops == null ? 0 : hops.equals("1") ? 1 : 2;
         String path = request.getHttpURI().getPathQuery();
-        return key == null ? pages.all(store, asked, path, passed) : pages.one(store, key, asked, path, passed);
+        return CommittedReads.call(shown.isolation(),
+                () -> key == null ? pages.all(store, asked, path, passed) : pages.one(store, key, asked, path, passed));
     }
 
     private void push(Request request, Response response, String store, String text,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
+import moldau.client.common.IsolationLevel;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 
@@ -42,4 +43,7 @@ public interface ShownInstance {
 
     /// A new consumer without a group.
     Consumer reader();
+
+    /// Whether answers have only what is committed.
+    IsolationLevel isolation();
 }

@@ -214,7 +214,8 @@ public final class Engine {
         }
         overview = new Overview(clientId, application);
         queries = new InstanceQueries(application::lastPlan, application.hosts(),
-                application.globals()::stores, this::shown, application::counts);
+                application.globals()::stores, this::shown, application::counts,
+                config.defaultInteractiveQueryIsolationLevel());
         served.show(application, queries);
         formerMembers.addAll(directory.formerMembers());
         // A static member takes the place of the one before without a rebalance.
@@ -409,15 +410,16 @@ public final class Engine {
         else endThreads(leavesGroup(membership));
     }
 
-    /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, or without
-    /// another instance that would take them, and would only keep a successor waiting.
+    /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, without
+    /// tasks to run, or without another instance that would take them, and would only keep the group waiting.
     private synchronized boolean leavesGroup(GroupMembershipOperation membership) {
         return switch (membership) {
             case LEAVE_GROUP -> true;
             case REMAIN_IN_GROUP -> false;
             case DEFAULT -> application != null && !application.clients().isStatic()
                     && (!directory.isKept() || application.asksForStreamsGroup()
-                            || threads.values().stream().anyMatch(TaskLoop::isAlone));
+                            || threads.values().stream().anyMatch(TaskLoop::isAlone)
+                            || shown().stream().allMatch(OpenTask::isStandby));
         };
     }
 

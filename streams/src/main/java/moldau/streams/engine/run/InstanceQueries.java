@@ -10,9 +10,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import moldau.client.TopicPartition;
+import moldau.client.common.IsolationLevel;
 import moldau.streams.KeyQueryMetadata;
 import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsMetadata;
+import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.InvalidStateStoreException;
@@ -28,6 +30,9 @@ import moldau.streams.query.StateQueryRequest;
 import moldau.streams.query.StateQueryResult;
 import moldau.streams.state.HostInfo;
 import moldau.streams.state.QueryableStoreType;
+import moldau.streams.state.ReadOnlyKeyValueStore;
+import moldau.streams.state.ReadOnlySessionStore;
+import moldau.streams.state.ReadOnlyWindowStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
 /// Answers what is asked of the stores of this instance, and who has the others.
@@ -37,12 +42,15 @@ final class InstanceQueries {
     private final Supplier<Map<String, StateStore>> globalStores;
     private final Supplier<List<OpenTask>> open;
     private final Supplier<Map<String, Integer>> counts;
+    private final IsolationLevel isolation;
 
     /// @param open what the threads have now
     /// @param counts partitions by topic
+    /// @param isolation of queries that do not say it
     InstanceQueries(Supplier<TopologyPlan> plan, Hosts hosts, Supplier<Map<String, StateStore>> globalStores,
             Supplier<List<OpenTask>> open,
-            Supplier<Map<String, Integer>> counts) {
+            Supplier<Map<String, Integer>> counts, IsolationLevel isolation) {
+        this.isolation = isolation;
         this.counts = counts;
         this.plan = plan;
         this.hosts = hosts;
@@ -96,7 +104,23 @@ final class InstanceQueries {
             }
         }, asked.storeName());
         if (!isSettled) find(asked, asked.storeName(), asked.queryableStoreType());
-        return view;
+        return isolation == IsolationLevel.READ_COMMITTED ? committed(view, asked.queryableStoreType()) : view;
+    }
+
+    /// The view of a type that the program brings is a class of its own, which nothing can stand in for.
+    @SuppressWarnings("unchecked")
+    private <T> T committed(T view, QueryableStoreType<T> type) {
+        if (!type.getClass().getPackageName().equals(QueryableStoreType.class.getPackageName())) return view;
+        return (T) switch (view) {
+            case ReadOnlyKeyValueStore<?, ?> keys -> keys.readOnly(isolation);
+            case ReadOnlyWindowStore<?, ?> windows -> windows.readOnly(isolation);
+            case ReadOnlySessionStore<?, ?> sessions -> sessions.readOnly(isolation);
+            default -> view;
+        };
+    }
+
+    IsolationLevel isolation() {
+        return isolation;
     }
 
     /// The partitions of a store that are here, of whatever kind it is.
@@ -160,7 +184,8 @@ final class InstanceQueries {
         String name = request.getStoreName();
         mustBeKnown(name);
         StateQueryResult<R> result = new StateQueryResult<>();
-        QueryConfig config = new QueryConfig(request.executionInfoEnabled());
+        QueryConfig config = new QueryConfig(request.executionInfoEnabled(),
+                request.isolationLevel().orElse(isolation));
         StateStore global = globalStores.get().get(name);
         if (global != null) {
             result.setGlobalResult(ask(global, request, config));
@@ -188,7 +213,8 @@ final class InstanceQueries {
 
     private static <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request, QueryConfig config) {
         try {
-            return store.query(request.getQuery(), request.getPositionBound(), config);
+            return CommittedReads.query(config.getIsolationLevel(),
+                    () -> store.query(request.getQuery(), request.getPositionBound(), config));
         } catch (RuntimeException failure) {
             return QueryResult.forFailure(FailureReason.STORE_EXCEPTION, failure.toString());
         }

@@ -9,6 +9,7 @@ import moldau.base.settings.Settings;
 import moldau.client.Consumer;
 import moldau.client.Murmur2;
 import moldau.client.TopicPartition;
+import moldau.client.common.IsolationLevel;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.KeyQueryMetadata;
 import moldau.streams.StreamsMetadata;
@@ -126,6 +127,11 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
             if (changelog != null) return changelog.name();
         }
         return null;
+    }
+
+    @Override
+    public IsolationLevel isolation() {
+        return queries.isolation();
     }
 
     @Override

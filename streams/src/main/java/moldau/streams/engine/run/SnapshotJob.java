@@ -155,9 +155,9 @@ final class SnapshotJob implements Runnable {
             }
             long bytes = offer.bytes();
             here = 0;
+            LOG.info("Task {} fetches a snapshot of {} bytes from {}", task, bytes, peer);
             call.take(offer, exchange.folder().incoming(task), count -> came(count, bytes));
-            LOG.info("Task {} has got a snapshot of {} bytes from {} in {} ms", task, bytes, peer,
-                    clock.nowMs() - sinceMs);
+            LOG.info("Task {} has got its snapshot in {} ms", task, clock.nowMs() - sinceMs);
             return new Fetched(offer, ids);
         } finally {
             exchange.turns().release();

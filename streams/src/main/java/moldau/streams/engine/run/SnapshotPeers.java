@@ -92,14 +92,24 @@ final class SnapshotPeers {
         if (application.world().clock().nowMs() < askAtMs) return;
         isCurrent = false;
         try {
-            Groups.Participants group = application.admin().groups().participants(application.id());
-            if (!group.all().isEmpty()) {
-                known = Census.of(group.all()).processes();
-                isCurrent = true;
-            }
+            List<Census.Process> now = census().processes();
+            isCurrent = !now.isEmpty();
+            if (isCurrent) known = now;
         } catch (Refused | Unreachable | Malformed failure) {
             LOG.debug("The members of {} are not known just now: {}", application.id(), failure.getMessage());
         }
         askAtMs = application.world().clock().nowMs() + ASK_MS;
+    }
+
+    private Census census() {
+        Groups groups = application.admin().groups();
+        if (application.asksForStreamsGroup()) {
+            try {
+                return Census.of(groups.streams().describe(application.id()));
+            } catch (Refused classic) {
+                LOG.debug("{} may be a classic group all the same: {}", application.id(), classic.getMessage());
+            }
+        }
+        return Census.of(groups.participants(application.id()).all());
     }
 }

@@ -13,6 +13,7 @@ import moldau.client.engine.group.ClassicMember;
 import moldau.client.engine.group.HeldPartitions;
 import moldau.streams.StreamsConfig;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.StreamsMembership.Orders;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.group.ThreadSubscription;
@@ -74,6 +75,11 @@ final class StreamsGroupTasks {
         var tags = new TreeMap<String, String>();
         application.config().originalsWithPrefix(StreamsConfig.CLIENT_TAG_PREFIX).forEach(
                 (tag, value) -> tags.put(tag, String.valueOf(value)));
+        SnapshotExchange snapshots = application.snapshots();
+        if (!snapshots.address().isEmpty()) {
+            tags.putAll(new Announcement(
+                    Announcement.Mood.WORKING, Set.of(), Set.of(), snapshots.address(), snapshots.publicKey()).tags());
+        }
         HostInfo host = HostInfo.buildFromEndpoint(application.endpoint());
         return StreamsGroupHeartbeatRequest.DEFAULT
                 .withTopology(new StreamsGroupHeartbeatRequest.Topology(0,

@@ -3,6 +3,7 @@ package moldau.streams.engine.store;
 import static moldau.streams.engine.store.PackedPages.NOWHERE;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -101,6 +102,7 @@ final class CachedEntries {
 
     /// @return null if the store has nothing for the key; [#UNKNOWN] if the store below has to be asked
     synchronized byte[] read(Bytes key) {
+        if (CommittedReads.areAsked()) return UNKNOWN;
         boolean isHere = entries.find(key.get());
         meters.cacheRead(isHere);
         if (isHere) return entries.value();
@@ -304,6 +306,7 @@ final class CachedEntries {
 
     /// The sessions of a key, deleted ones too, by their end and start.
     synchronized List<Session> sessions(Bytes key) {
+        if (CommittedReads.areAsked()) return List.of();
         List<Session> found = new ArrayList<>(2);
         for (boolean isFirst = true; entries.findRelative(key.get(), isFirst); isFirst = false) {
             found.add(new Session(entries.numberInKey(Long.BYTES), entries.numberInKey(SessionKey.SUFFIX_BYTES),
@@ -318,6 +321,7 @@ final class CachedEntries {
 
     /// Changes whose keys are wanted, in no order. The value of a deleted key is null.
     synchronized List<KeyValue<byte[], byte[]>> changes(Predicate<byte[]> wanted) {
+        if (CommittedReads.areAsked()) return List.of();
         List<KeyValue<byte[], byte[]>> found = new ArrayList<>();
         for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
             entries.look(at);
@@ -333,6 +337,7 @@ final class CachedEntries {
     /// @param from included; null is no bound
     /// @param to null is no bound
     synchronized Iterator<KeyValue<Bytes, byte[]>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (CommittedReads.areAsked()) return Collections.emptyIterator();
         if (sorted == null) {
             sorted = new ConcurrentSkipListSet<>();
             for (int at = entries.first(); at != NOWHERE; at = entries.next()) {

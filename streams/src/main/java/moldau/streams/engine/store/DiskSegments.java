@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,7 +43,7 @@ final class DiskSegments implements StoreFiles {
     private File directory;
     private DiskValues values;
     private volatile long observedMs = -1;
-    private long committedMs = -1;
+    private volatile long committedMs = -1;
     /// Of the last commit, as far as they are known.
     private Map<TopicPartition, Long> offsets = Map.of();
     private volatile boolean isOpen;
@@ -101,7 +101,7 @@ final class DiskSegments implements StoreFiles {
 
     /// The first time that is not too old.
     long live() {
-        return observedMs - shownMs;
+        return (CommittedReads.areAsked() ? committedMs : observedMs) - shownMs;
     }
 
     /// Moves the store's time on, and gives up databases that nobody may read any more.
@@ -133,7 +133,11 @@ final class DiskSegments implements StoreFiles {
 
     /// The database that has entries of this time; null if there is none.
     DiskBase find(long time) {
-        return time < live() ? null : segments.get(Math.floorDiv(time, segmentMs));
+        return time < live() ? null : shown().get(Math.floorDiv(time, segmentMs));
+    }
+
+    private NavigableMap<Long, DiskBase> shown() {
+        return CommittedReads.areAsked() ? all() : segments;
     }
 
     /// Entries of all databases that may have entries of these times, one after the other.
@@ -142,7 +146,7 @@ final class DiskSegments implements StoreFiles {
         long first = Math.floorDiv(Math.max(timeFrom, 0), segmentMs);
         long last = Math.floorDiv(timeTo, segmentMs);
         if (last < first) return new StoreEntries<>(Collections.emptyIterator());
-        ConcurrentNavigableMap<Long, DiskBase> part = segments.subMap(first, true, last, true);
+        NavigableMap<Long, DiskBase> part = shown().subMap(first, true, last, true);
         List<Supplier<KeyValueIterator<Bytes, byte[]>>> parts = new ArrayList<>();
         for (DiskBase each : (backwards ? part.descendingMap() : part).values()) {
             parts.add(() -> each.range(from, to, backwards));
@@ -160,6 +164,7 @@ final class DiskSegments implements StoreFiles {
         for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
         if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
         committedMs = observedMs;
+        progress.committed(position);
         deleteExpired();
     }
 
@@ -181,8 +186,8 @@ final class DiskSegments implements StoreFiles {
     }
 
     /// By their stretch of time, with those that are about to go.
-    private Map<Long, DiskBase> all() {
-        Map<Long, DiskBase> all = new TreeMap<>(segments);
+    private NavigableMap<Long, DiskBase> all() {
+        NavigableMap<Long, DiskBase> all = new TreeMap<>(segments);
         all.putAll(expired);
         return all;
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
 
 /// The files of a store that has one database, in `<task>/rocksdb/<store>`.
 record DiskSingle(DiskBase base, Path directory, StorePosition progress) implements StoreFiles {
@@ -26,6 +27,7 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
         }
         shown.set(base);
         progress.merge(base.position());
+        progress.committed(progress.position());
         DiskRules.begin(context, base, Map.of());
         if (context instanceof StoreContext own) own.keeps(new DiskSingle(base, directory.toPath(), progress));
         return base;
@@ -38,7 +40,9 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
 
     @Override
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        base.commit(changelogOffsets, progress.position());
+        Position position = progress.position();
+        base.commit(changelogOffsets, position);
+        progress.committed(position);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package moldau.streams.engine.store;
 
 import java.util.Objects;
+import moldau.client.common.IsolationLevel;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
@@ -57,5 +58,10 @@ public final class KeyValuesView<K, V> implements ReadOnlyKeyValueStore<K, V> {
             sum += store.approximateNumEntries();
         }
         return sum < 0 ? Long.MAX_VALUE : sum;
+    }
+
+    @Override
+    public ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return CommittedReads.<ReadOnlyKeyValueStore<K, V>>view(isolationLevel, ReadOnlyKeyValueStore.class, this);
     }
 }

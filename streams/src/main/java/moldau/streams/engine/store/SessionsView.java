@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import java.time.Instant;
 import java.util.function.Function;
+import moldau.client.common.IsolationLevel;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
@@ -110,5 +111,10 @@ public final class SessionsView<K, V> implements ReadOnlySessionStore<K, V> {
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetch(K keyFrom, K keyTo) {
         return all(store -> store.backwardFetch(keyFrom, keyTo));
+    }
+
+    @Override
+    public ReadOnlySessionStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return CommittedReads.<ReadOnlySessionStore<K, V>>view(isolationLevel, ReadOnlySessionStore.class, this);
     }
 }

@@ -12,6 +12,8 @@ public final class StorePosition {
     private static final String POSITION_HEADER = "c";
 
     private final Position position = Position.emptyPosition();
+    /// Null of a store that keeps nothing apart.
+    private Position committed;
     private String topic;
     private int partition;
     private volatile long offset = -1;
@@ -58,8 +60,14 @@ public final class StorePosition {
     }
 
     synchronized Position position() {
+        if (committed != null && CommittedReads.areAsked()) return committed.copy();
         settle();
         return position.copy();
+    }
+
+    /// A store on disk has written what it has up to there.
+    synchronized void committed(Position position) {
+        committed = position;
     }
 
     synchronized void merge(Position other) {

@@ -38,7 +38,7 @@ final class Uncommitted {
 
     /// Null if the key has not been changed. The value is the caller's.
     synchronized Change get(byte[] key) {
-        if (bytes == 0) return null;
+        if (bytes == 0 || CommittedReads.areAsked()) return null;
         if (changes == null) return packed.find(key) ? new Change(packed.value(), ranges, null) : null;
         Change change = changes.get(Bytes.wrap(key));
         return change == null ? null : new Change(copy(change.value), ranges, null);
@@ -80,7 +80,7 @@ final class Uncommitted {
 
     /// By how many keys the database grows, if those that are put are new and those that are deleted are not.
     synchronized long addedKeys() {
-        return addedKeys;
+        return CommittedReads.areAsked() ? 0 : addedKeys;
     }
 
     /// Gives the last change of each key, nearly in the order of the keys: one that comes after the one before finds
@@ -112,6 +112,7 @@ final class Uncommitted {
     /// @param to null is no bound
     /// @return null if there are none
     synchronized Iterator<KeyValue<Bytes, byte[]>> range(byte[] from, byte[] to, boolean backwards) {
+        if (CommittedReads.areAsked()) return null;
         if (bytes == 0 || from != null && to != null && Arrays.compareUnsigned(from, to) > 0) return null;
         if (changes == null) unpack();
         NavigableMap<Bytes, Change> part = changes;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.function.Function;
+import moldau.client.common.IsolationLevel;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
@@ -87,5 +88,10 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetchAll(Instant timeFrom, Instant timeTo) {
         return partitions.chained(store -> store.backwardFetchAll(timeFrom, timeTo), elements);
+    }
+
+    @Override
+    public ReadOnlyWindowStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return CommittedReads.<ReadOnlyWindowStore<K, V>>view(isolationLevel, ReadOnlyWindowStore.class, this);
     }
 }
