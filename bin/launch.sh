@@ -46,7 +46,7 @@ find_lib() {
 }
 
 newer_source() {
-  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,replication,state,broker,client,streams,console,server,demo,cli}/{pom.xml,src/main} \
+  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,console,server,demo,cli}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 

@@ -26,6 +26,8 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId></dependency>
+    <!-- Built with the others, and not on the class path: it puts its jars into lib/s3. -->
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-s3</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

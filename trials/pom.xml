@@ -27,6 +27,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-s3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><scope>test</scope></dependency>

@@ -1,6 +1,8 @@
 package moldau.base;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 import moldau.base.fault.DiskFault;
 
 /// The world of one node between start and crash. Passed to constructors; never static, never
@@ -40,6 +42,22 @@ public interface World {
     Random random();
 
     Work work();
+
+    /// Threads apart from those of [#work], for what may take so long that it must not hold up a sync. They are
+    /// started as they are needed.
+    ///
+    /// @param threadsMax asked whenever a job comes, on any thread
+    default Work workApart(String name, IntSupplier threadsMax) {
+        return work();
+    }
+
+    /// What a part of Moldau offers that is not loaded unless it is asked for: its jars lie in the folder `part`
+    /// beside the others. Blocks.
+    ///
+    /// @return empty if it is not installed
+    default <T> Optional<T> optionalPart(String part, Class<T> service) {
+        return Optional.empty();
+    }
 
     Witness witness();
 

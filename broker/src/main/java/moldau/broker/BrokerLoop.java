@@ -3,11 +3,13 @@ package moldau.broker;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.World;
+import moldau.base.metrics.Readings;
 import moldau.base.settings.Settings;
 import moldau.broker.BrokerSide.Needs;
 import moldau.broker.api.Dispatch;
@@ -24,6 +26,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.config.StreamsGroupConfigs;
+import moldau.broker.config.TieringSettings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
@@ -57,6 +60,8 @@ import moldau.broker.storage.BrokerIncarnation;
 import moldau.broker.storage.DataDirectory;
 import moldau.broker.storage.LogMoves;
 import moldau.broker.storage.LogOpener;
+import moldau.broker.tier.BrokerTier;
+import moldau.broker.tier.ShardTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
 import moldau.broker.upkeep.Compactor;
@@ -78,15 +83,20 @@ final class BrokerLoop {
     private final Components components = new Components();
     private final AssignedPartitions assigned;
     private final Local local;
+
+    /// Null without a remote tier.
+    private final ShardTier tier;
     private ClientConnections connections;
 
     /// What all loops of a broker have in common.
     ///
+    /// @param tier null if there is none
     /// @param locals of all loops, in their order: filled one after the other
     record Common(
             World world, NodeSettings node, Needs needs, List<DataDirectory> directories, Shards shards,
                     LogOpener opener,
-            CheckpointWriter checkpoints, CleanerSlots cleaners, List<Local> locals, WriteTxnMarkers markers,
+            CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
+                    WriteTxnMarkers markers,
             ShareSessions shareSessions) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
@@ -123,6 +133,22 @@ final class BrokerLoop {
                 Scrubber.Pace.of(node.settings(), common.shards().count()), world.random());
         shard.scrubbing(scrubbing);
         components.add(scrubbing);
+        this.tier = common.tier() == null ? null : tier(common, configs, fetchers);
+    }
+
+    private ShardTier tier(Common common, Configs configs, Fetchers fetchers) {
+        var tier = new ShardTier(shard, common.shards(), common.tier(), assigned, configs,
+                purpose -> brokers(common.needs(), purpose), common.needs().controller());
+        components.add(tier);
+        shard.tiers(tier::of);
+        fetchers.beginsAtTierEnd(() -> configs.layers(shard.image()).effective()
+                .get(TieringSettings.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE));
+        return tier;
+    }
+
+    /// On the loop; what it gives tells them on any thread.
+    Consumer<Readings> tierFigures() {
+        return tier == null ? _ -> {} : tier.figures();
     }
 
     private Local coordinators(Common common, Configs configs, LogMoves moves) {

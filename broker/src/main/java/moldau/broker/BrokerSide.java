@@ -44,6 +44,7 @@ import moldau.broker.storage.DataDirectory;
 import moldau.broker.storage.LogCloser;
 import moldau.broker.storage.LogOpener;
 import moldau.broker.storage.StrayLogs;
+import moldau.broker.tier.BrokerTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
 import moldau.state.cluster.ClusterDelta;
@@ -75,6 +76,9 @@ final class BrokerSide {
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients = new ClientFigures();
     private final Admission admission;
+
+    /// Null without a remote tier.
+    private final BrokerTier tier;
     private final HostRates hostRates;
 
     /// What the node has to know of the directories.
@@ -118,11 +122,12 @@ final class BrokerSide {
         }
         this.shards = new Shards(shards);
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
+        this.tier = BrokerTier.open(world, node);
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
-                new CleanerSlots(), locals, markers,
+                new CleanerSlots(), tier, locals, markers,
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS)));
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
@@ -270,6 +275,7 @@ final class BrokerSide {
                         logs.addAll(closings);
                     }
                     if (missing.decrementAndGet() > 0) return;
+                    if (tier != null) tier.close();
                     world.loops().controller().insist(() -> closed.accept(logs));
                 });
             });

@@ -30,7 +30,9 @@ record BrokerVitals(
         return Metric.gauge("kafka.log", "LogManager", name, help);
     }
 
-    private record OfLoop(List<PartitionFigures> partitions, ConnectionFigures connections, GroupFigures groups) {}
+    private record OfLoop(
+            List<PartitionFigures> partitions, ConnectionFigures connections, GroupFigures groups,
+            Consumer<Readings> tier) {}
 
     void tell(Readings to) {
         var asked = new ArrayList<Asked<OfLoop>>();
@@ -38,7 +40,7 @@ record BrokerVitals(
             Shard shard = loop.shard();
             ClientConnections of = loop.connections();
             asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
-                    loop.local().groups().figures())));
+                    loop.local().groups().figures(), loop.tierFigures())));
             shard.traffic().tell(to);
             shard.waits().tell(to);
             of.meters().tell(to);
@@ -52,6 +54,7 @@ record BrokerVitals(
             if (known == null) continue;
             known.connections.tell(to);
             known.groups.tell(to);
+            known.tier.accept(to);
             for (PartitionFigures partition : known.partitions) partition.tell(to);
         }
     }

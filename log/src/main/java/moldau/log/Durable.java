@@ -116,6 +116,7 @@ final class Durable {
         flush.parentChanges = parent.changes();
         flush.metadataChanges = metadata.changes();
         if (metadata.is()) flush.files.add(PartitionMetadata.path(log.directory()));
+        log.tier().addUnsynced(flush);
         if (!settled) flush.addFrom(recoveryPoint, log.segments, log.snapshots);
         return flush;
     }

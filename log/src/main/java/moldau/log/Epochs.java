@@ -1,6 +1,8 @@
 package moldau.log;
 
 import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import moldau.base.fault.Malformed;
 
 /// Which leader epoch began where in one log (KIP-101), kept as `leader-epoch-checkpoint`:
@@ -62,6 +64,13 @@ final class Epochs {
 
     long start(int i) {
         return starts[i];
+    }
+
+    /// The epochs by their first offsets.
+    NavigableMap<Long, Integer> byStart() {
+        var all = new TreeMap<Long, Integer>();
+        for (int i = 0; i < count; i++) all.put(starts[i], epochs[i]);
+        return all;
     }
 
     /// Notes that `epoch` begins at `startOffset`; entries that contradict it go.

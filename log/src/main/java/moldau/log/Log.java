@@ -53,6 +53,7 @@ public final class Log {
     private final KnownProducers producers = new KnownProducers(this);
     private final Durable durable;
     private final Health health = new Health(this);
+    private final LogTier tier = new LogTier(this);
 
     Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings, Epochs epochs,
         Snapshots snapshots) {
@@ -106,6 +107,7 @@ public final class Log {
     void opened(Uuid topicId, long startOffset, long endOffset, OpeningHints hints) {
         this.topicId = topicId;
         this.startOffset = startOffset;
+        tier.deletedBefore = Math.max(0, hints.startOffset());
         this.tip.moveTo(endOffset, 0);
         this.highWatermark = Math.clamp(hints.highWatermark(), startOffset, endOffset);
         durable.opened(endOffset, hints);
@@ -164,9 +166,19 @@ public final class Log {
         this.settings = settings;
     }
 
-    /// First offset that may be read; rises by [#raiseStart] and retention.
+    /// First offset that may be read here; rises by [#raiseStart] and retention.
     public long startOffset() {
         return startOffset;
+    }
+
+    /// First offset that clients may ask for. Below [#startOffset] the records are in the remote tier only.
+    public long earliestOffset() {
+        return settings.tiering().isOn() ? tier.deletedBefore : startOffset;
+    }
+
+    /// What concerns the remote tier.
+    public LogTier tier() {
+        return tier;
     }
 
     /// Offset after the last batch written: the next one's, unless some are gathered.
@@ -192,7 +204,7 @@ public final class Log {
     /// retention and DeleteRecords move past the beginning of an open transaction.
     public long lastStableOffset() {
         if (!producers.isAny()) return highWatermark;
-        return Math.clamp(producers.all().transactions.firstUnstable(), startOffset, highWatermark);
+        return Math.clamp(producers.all().transactions.firstUnstable(), earliestOffset(), highWatermark);
     }
 
     /// All below is on the platter. Moved by [#flushed].
@@ -364,12 +376,23 @@ public final class Log {
     public Removal removeOld(long nowMs) {
         // A write failed, and the directory is about to be given up.
         if (!tip.isIdle()) return null;
+        if (settings.tiering().movesOut()) return removeCopied(nowMs);
         int removed = Retention.removable(this, bench, nowMs);
         if (removed == segments.count() && !roll(nowMs)) return null;
         removed = Math.min(removed, segments.count() - 1);
         if (removed == 0) return null;
         List<Path> files = retireFirst(removed);
         startAt(Math.max(startOffset, segments.first().baseOffset));
+        return new Removal(disk, files, settings.fileDeleteDelayMs());
+    }
+
+    /// The records stay readable, so the earliest offset and its epochs stay too.
+    private Removal removeCopied(long nowMs) {
+        if (Retention.isActiveDue(this, bench, nowMs)) roll(nowMs);
+        int removed = Retention.copiedAndDue(this, bench, nowMs);
+        if (removed == 0) return null;
+        List<Path> files = retireFirst(removed);
+        startHereAt(Math.max(startOffset, segments.first().baseOffset));
         return new Removal(disk, files, settings.fileDeleteDelayMs());
     }
 
@@ -386,8 +409,13 @@ public final class Log {
     }
 
     private void startAt(long offset) {
-        startOffset = offset;
+        tier.deletedBefore = offset;
         epochs.truncateStart(offset);
+        startHereAt(Math.max(startOffset, offset));
+    }
+
+    private void startHereAt(long offset) {
+        startOffset = offset;
         highWatermark = Math.max(highWatermark, offset);
         durable.startAt(segments.first().baseOffset);
     }
@@ -442,7 +470,7 @@ public final class Log {
     /// start. Segments below go with the next [#removeOld].
     public void raiseStart(long offset) {
         assert offset <= highWatermark : offset;
-        if (offset > startOffset) startAt(offset);
+        if (offset > tier.deletedBefore) startAt(offset);
     }
 
     /// Cuts all from `offset` on. Nothing gathered may be pending. Reads what producers wrote since
@@ -483,6 +511,7 @@ public final class Log {
     private void cut(long start, long end) {
         health.revised();
         startOffset = start;
+        tier.cutTo(start);
         highWatermark = Math.clamp(highWatermark, start, end);
         cleanEnd = Math.min(cleanEnd, end);
         durable.cutTo(end);
@@ -574,6 +603,7 @@ public final class Log {
     /// Holds in every state between calls. Reads nothing.
     void checkInvariants() {
         long endOffset = tip.endOffset();
+        assert tier.deletedBefore <= startOffset : tier.deletedBefore + " > " + startOffset;
         assert startOffset <= highWatermark : startOffset + " > " + highWatermark;
         assert highWatermark <= endOffset : highWatermark + " > " + endOffset;
         assert recoveryPoint() <= endOffset : recoveryPoint() + " > " + endOffset;

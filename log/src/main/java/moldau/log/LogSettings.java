@@ -22,6 +22,7 @@ package moldau.log;
 /// @param durability what an acknowledgement of `acks=all` promises
 /// @param compaction when and how the cleaner works
 /// @param preallocates a new segment takes the room for all of it at once
+/// @param tiering whether closed segments go to a remote tier, and how long they stay here
 public record LogSettings(
         int segmentBytes,
         long segmentMs,
@@ -41,13 +42,14 @@ public record LogSettings(
         long flushMs,
         Durability durability,
         Compaction compaction,
-        boolean preallocates) {
+        boolean preallocates,
+        Tiering tiering) {
     private static final long DAY_MS = 24 * 3_600_000L;
 
     public static final LogSettings DEFAULT = new LogSettings(
         1 << 30, 7 * DAY_MS, 0, 10 << 20, 4096, 1_048_588, 7 * DAY_MS, -1, 60_000,
         true, false, false, Long.MAX_VALUE, 3_600_000, Long.MAX_VALUE, Long.MAX_VALUE,
-        Durability.REPLICATED, Compaction.DEFAULT, false);
+        Durability.REPLICATED, Compaction.DEFAULT, false, Tiering.OFF);
 
     public LogSettings {
         assert segmentBytes > 0 : segmentBytes;
@@ -87,42 +89,42 @@ public record LogSettings(
         return new LogSettings(bytes, segmentMs, segmentJitterMs, indexBytesMax, indexIntervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withSegmentMs(long ms, long jitterMs) {
         return new LogSettings(segmentBytes, ms, jitterMs, indexBytesMax, indexIntervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withIndex(int bytesMax, int intervalBytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, bytesMax, intervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withMaxMessageBytes(int bytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, bytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes,
             compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withRetention(long ms, long bytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, ms, bytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withFileDeleteDelayMs(long ms) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, ms, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     /// `cleanup.policy`; neither is legal and means that nothing is ever removed.
@@ -130,7 +132,7 @@ public record LogSettings(
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates);
+            flushMs, durability, compaction, preallocates, tiering);
     }
 
     /// `message.timestamp.*`.
@@ -138,27 +140,34 @@ public record LogSettings(
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, beforeMaxMs, afterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withFlush(long messages, long ms, Durability durability) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, messages, ms,
-            durability, compaction, preallocates);
+            durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withCompaction(Compaction compaction) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates);
+            flushMs, durability, compaction, preallocates, tiering);
     }
 
     public LogSettings withPreallocation(boolean preallocates) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates);
+            flushMs, durability, compaction, preallocates, tiering);
+    }
+
+    public LogSettings withTiering(Tiering tiering) {
+        return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
+            indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
+            deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
+            flushMs, durability, compaction, preallocates, tiering);
     }
 }

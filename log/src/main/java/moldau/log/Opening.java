@@ -97,7 +97,7 @@ final class Opening {
             clean = false;
         }
         epochs.truncateEnd(endOffset + 1);
-        epochs.truncateStart(start);
+        epochs.truncateStart(settings.tiering().isOn() ? Math.max(0, hints.startOffset()) : start);
         log.opened(topicId(), start, endOffset, asFound(clean));
         openProducers(clean);
         snapshots.prune(disk, segments);
@@ -229,7 +229,9 @@ final class Opening {
         for (int i = 0; i < from; i++) {
             if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) rebuild(i);
         }
-        snapshots.truncateTo(disk, recoveryPoint);
+        // What producers did before a tiered log's first segment is nowhere else on this disk.
+        long kept = settings.tiering().isOn() ? segments.first().baseOffset : 0;
+        snapshots.truncateTo(disk, Math.max(recoveryPoint, kept));
         beginProducers(segments.get(from).baseOffset);
         endOffset = segments.get(from).baseOffset;
         for (int i = from; i < segments.count(); i++) {

@@ -29,4 +29,30 @@ final class Retention {
         }
         return count;
     }
+
+    /// Of a tiered log: how many closed segments, from the first on, are below its start, or are in the tier and
+    /// beyond what is kept locally. Nothing else lets one go, however old it is.
+    static int copiedAndDue(Log log, Workbench bench, long nowMs) {
+        Segments segments = log.segments;
+        Tiering tiering = log.settings().tiering();
+        long bytes = log.sizeBytes();
+        int count = 0;
+        for (; count < segments.count() - 1; count++) {
+            Segment segment = segments.get(count);
+            long end = segments.endOf(count, log.endOffset());
+            bytes -= segment.size(bench);
+            boolean goes = end <= log.startOffset() || end <= log.tier().copiedEnd() && end <= log.highWatermark()
+                    && tiering.isBeyondLocal(nowMs - segment.newestMs(bench), bytes);
+            if (!goes) break;
+        }
+        return count;
+    }
+
+    /// Whether the active segment of a tiered log has to be closed so that it can be copied and go.
+    static boolean isActiveDue(Log log, Workbench bench, long nowMs) {
+        Segment active = log.segments.active();
+        return active.size(bench) > 0 && log.endOffset() <= log.highWatermark()
+                && (log.endOffset() <= log.startOffset() || log.segments.count() == 1
+                        && log.settings().tiering().isBeyondLocal(nowMs - active.newestMs(bench), 0));
+    }
 }

@@ -65,6 +65,11 @@ public final class Succession {
         // What was copied before a cleaning of the original is as dirty as it was.
         copy.cleanEnd(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);
+        if (original.settings().tiering().isOn()) {
+            // The copy began where the original does on this disk, and knows nothing of what is before.
+            copy.tier().deletedBefore = original.tier().deletedBefore;
+            copy.epochs.become(original.epochs);
+        }
         assert copy.highWatermark() == original.highWatermark() : copy.highWatermark();
         assert copy.startOffset() >= original.startOffset() : copy.startOffset();
     }

@@ -55,15 +55,10 @@ final class TxnIndex {
     /// @return false if the disk is full
     boolean store(Workbench bench) {
         if (waiting.isEmpty()) return true;
-        ByteBuffer bytes = ByteBuffer.allocate(waiting.size() * ENTRY_BYTES);
-        for (AbortedTransaction aborted : waiting) {
-            bytes.putShort(VERSION).putLong(aborted.producerId()).putLong(aborted.firstOffset())
-                .putLong(aborted.lastOffset()).putLong(aborted.lastStableOffset());
-        }
         try {
             Disk.File file = bench.writing(handle);
             exists = true;
-            file.write((long) stored * ENTRY_BYTES, bytes.flip());
+            file.write((long) stored * ENTRY_BYTES, encode(waiting));
         } catch (DiskFault fault) {
             if (fault.kind() == DiskFault.Kind.FULL) return false;
             throw fault;
@@ -97,6 +92,15 @@ final class TxnIndex {
         }
         all.addAll(waiting);
         return all;
+    }
+
+    static ByteBuffer encode(List<AbortedTransaction> all) {
+        ByteBuffer bytes = ByteBuffer.allocate(all.size() * ENTRY_BYTES);
+        for (AbortedTransaction aborted : all) {
+            bytes.putShort(VERSION).putLong(aborted.producerId()).putLong(aborted.firstOffset())
+                    .putLong(aborted.lastOffset()).putLong(aborted.lastStableOffset());
+        }
+        return bytes.flip();
     }
 
     /// Reads entries as long as they are well-formed.

@@ -39,6 +39,7 @@ class ArchitectureTest {
             entry("base", Set.of()),
             entry("wire", Set.of("base")),
             entry("log", Set.of("base", "wire")),
+            entry("s3", Set.of("base", "wire", "log")),
             entry("replication", Set.of("base", "wire")),
             entry("state", Set.of("base", "wire")),
             entry("broker", Set.of("base", "wire", "log", "replication", "state")),
@@ -148,7 +149,8 @@ class ArchitectureTest {
     private static DescribedPredicate<JavaClass> inTheSimulatedPart() {
         return resideInAPackage("moldau..")
                 .and(not(resideInAnyPackage(
-                        "moldau.base.os..", "moldau.base.sim..", "moldau.client..", "moldau.cli..", "moldau.streams..",
+                        "moldau.base.os..", "moldau.base.sim..", "moldau.s3..", "moldau.client..", "moldau.cli..",
+                                "moldau.streams..",
                         "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
                                 "moldau.schema..", "moldau.test..")));
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import moldau.base.Loop;
 import moldau.base.Work;
 
@@ -19,7 +20,7 @@ final class OsWork implements Work {
     private static final long IDLE_NANOS = 10_000_000_000L;
     private static final long END_MS_MAX = 1_000;
 
-    private final int threadsMax;
+    private final IntSupplier threadsMax;
     private final String name;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition filled = lock.newCondition();
@@ -33,6 +34,10 @@ final class OsWork implements Work {
     private record Item(Object lane, Job job, Loop answerOn, Done done) {}
 
     OsWork(String name, int threadsMax) {
+        this(name, () -> threadsMax);
+    }
+
+    OsWork(String name, IntSupplier threadsMax) {
         this.name = name;
         this.threadsMax = threadsMax;
     }
@@ -54,7 +59,7 @@ final class OsWork implements Work {
             ready.add(item);
             if (idle.size() >= ready.size()) {
                 filled.signal();
-            } else if (threads < threadsMax) {
+            } else if (threads < threadsMax.getAsInt()) {
                 threads++;
                 Thread thread = new Thread(null, this::serve, name + "-work-" + started++, 0, false);
                 thread.setDaemon(true);

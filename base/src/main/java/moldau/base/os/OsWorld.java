@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.Kerberos;
@@ -22,7 +25,9 @@ import moldau.base.World;
 /// A node in a program's test has a subclass, which puts other disks in.
 public class OsWorld implements World, AutoCloseable {
     private final Clock clock;
+    private final String name;
     private final OsWork work;
+    private final List<OsWork> apart = new CopyOnWriteArrayList<>();
     private final OsLoops loops;
     private final OsNetwork network;
     private final OsRandom random = new OsRandom();
@@ -80,6 +85,7 @@ public class OsWorld implements World, AutoCloseable {
     /// @param clock runs as fast as the machine's, and may leap ahead; a loop sees a leap at its next turn
     protected OsWorld(Options options, Clock clock) {
         this.clock = clock;
+        this.name = options.name();
         this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
         this.network = new OsNetwork(work);
@@ -136,6 +142,18 @@ public class OsWorld implements World, AutoCloseable {
     }
 
     @Override
+    public Work workApart(String purpose, IntSupplier threadsMax) {
+        var pool = new OsWork(name + "-" + purpose, threadsMax);
+        apart.add(pool);
+        return pool;
+    }
+
+    @Override
+    public <T> Optional<T> optionalPart(String part, Class<T> service) {
+        return OptionalParts.find(part, service);
+    }
+
+    @Override
     public Witness witness() {
         return Witness.NONE;
     }
@@ -150,5 +168,6 @@ public class OsWorld implements World, AutoCloseable {
     public void close() {
         loops.stop();
         work.stop();
+        apart.forEach(OsWork::stop);
     }
 }

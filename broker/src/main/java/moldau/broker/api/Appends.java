@@ -45,7 +45,7 @@ final class Appends {
             refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, null);
             return;
         }
-        part.startOffset(partition.log().startOffset());
+        part.startOffset(partition.log().earliestOffset());
         if (Batch.beginsTransactional(records)) participate(part, partition, records);
         else admitted(part, partition, records);
     }

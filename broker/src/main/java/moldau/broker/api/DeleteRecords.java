@@ -73,7 +73,7 @@ public final class DeleteRecords implements Handler {
         long highWatermark = partition.log().highWatermark();
         long to = row.offset() == HIGH_WATERMARK ? highWatermark : row.offset();
         if (to < 0 || to > highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
-        if (to > partition.log().startOffset()) partition.raiseStart(to);
+        if (to > partition.log().earliestOffset()) partition.raiseStart(to);
         return Errors.NONE;
     }
 
@@ -94,7 +94,7 @@ public final class DeleteRecords implements Handler {
         }
 
         void await(int timeoutMs) {
-            partition.whenStartsAt(partition.log().startOffset(), this);
+            partition.whenStartsAt(partition.log().earliestOffset(), this);
             if (answered) return;
             Shard shard = partition.shard();
             long deadline = shard.clock().nowNanos() + Math.max(0, timeoutMs) * 1_000_000L;

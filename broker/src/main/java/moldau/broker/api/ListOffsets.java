@@ -73,6 +73,12 @@ public final class ListOffsets implements Handler {
 
     private static void find(
             Shard shard, String topic, Asked asked, Gather<ListOffsetsResponse.Partition>.Slot slot) {
+        find(shard, topic, asked, slot, 0);
+    }
+
+    /// @param searchedEnd no record below it has the time that is asked for
+    private static void find(
+            Shard shard, String topic, Asked asked, Gather<ListOffsetsResponse.Partition>.Slot slot, long searchedEnd) {
         ListOffsetsRequest.Partition row = asked.row();
         Partition partition = shard.partition(topic, row.partitionIndex());
         short wrong = LeaderCheck.check(shard, partition, topic, row.partitionIndex(),
@@ -87,6 +93,7 @@ public final class ListOffsets implements Handler {
         long visible = asked.consumer()
                 ? partition.visibleEnd(asked.isolation() == READ_COMMITTED)
                 : log.endOffset();
+        long start = log.startOffset();
         TimeSearch search;
         switch (special(row.timestamp())) {
             case (int) LATEST -> {
@@ -98,7 +105,7 @@ public final class ListOffsets implements Handler {
                 return;
             }
             case (int) EARLIEST -> {
-                slot.put(position(row, log.startOffset(), epoch(asked, log.epochAt(log.startOffset()))));
+                slot.put(position(row, log.earliestOffset(), epoch(asked, log.epochAt(log.earliestOffset()))));
                 return;
             }
             case (int) EARLIEST_LOCAL -> {
@@ -110,13 +117,13 @@ public final class ListOffsets implements Handler {
             case (int) LATEST_TIERED -> {
                 slot.put(asked.version() < 9
                         ? error(row, Errors.UNSUPPORTED_VERSION)
-                        : position(row, -1, -1));
+                        : atTierEnd(partition, asked, true));
                 return;
             }
             case (int) EARLIEST_PENDING_UPLOAD -> {
                 slot.put(asked.version() < 11
                         ? error(row, Errors.UNSUPPORTED_VERSION)
-                        : position(row, -1, -1));
+                        : atTierEnd(partition, asked, false));
                 return;
             }
             case (int) MAX_TIMESTAMP -> {
@@ -131,19 +138,37 @@ public final class ListOffsets implements Handler {
                     slot.put(error(row, Errors.UNSUPPORTED_VERSION));
                     return;
                 }
+                if (searchedEnd < start && partition.isRemote(start - 1)) {
+                    partition.tier().search(row.timestamp(), found -> {
+                        if (found == null) slot.put(error(row, Errors.REQUEST_TIMED_OUT));
+                        else if (found.offset() < 0) find(shard, topic, asked, slot, start);
+                        else slot.put(answer(asked, found.offset() < visible ? found : Found.NONE));
+                    });
+                    return;
+                }
                 search = log.searchTime(row.timestamp(), visible);
             }
         }
         var found = new Found[1];
         Path directory = log.directory();
         shard.work().run(null, () -> found[0] = search.run(), shard.loop(), failure -> {
-            // It moved to another log directory, and the search found nothing where it was.
-            if (!partition.isGone() && !partition.log().directory().equals(directory)) {
+            // It moved to another log directory, or partly to the tier, and the search found nothing where it was.
+            if (!partition.isGone() && (!partition.log().directory().equals(directory) || partition.isRemote(start))) {
                 find(shard, topic, asked, slot);
             } else if (failure != null) slot.put(error(row, Errors.KAFKA_STORAGE_ERROR));
             else if (unsure && found[0].offset() < 0) slot.put(error(row, notAvailable(asked)));
             else slot.put(answer(asked, found[0]));
         });
+    }
+
+    /// The last offset in the tier (KIP-1005), or the first that is not there yet (KIP-1023).
+    private static ListOffsetsResponse.Partition atTierEnd(Partition partition, Asked asked, boolean isLast) {
+        Log log = partition.log();
+        long end = partition.tier().end();
+        if (end < 0) return error(asked.row(), notAvailable(asked));
+        long offset = isLast ? end - 1 : Math.max(end, log.earliestOffset());
+        boolean isNone = offset < 0 || !log.settings().tiering().isOn();
+        return isNone ? position(asked.row(), -1, -1) : position(asked.row(), offset, log.epochAt(offset));
     }
 
     /// A position that is asked for in place of a time, which is never negative; 0 stands for all times.

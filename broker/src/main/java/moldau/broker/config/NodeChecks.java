@@ -30,6 +30,7 @@ final class NodeChecks {
         checkGroups();
         checkDirs(logDirs);
         checkEarlyListeners();
+        TierStoreSettings.check(settings, complaints, warnings);
         checkUnsupported();
     }
 

@@ -60,7 +60,7 @@ public final class NodeConfigRules implements ConfigRules {
         Problem name = checkName(resource);
         if (!name.isNone()) return name;
         return switch (resource.type()) {
-            case ConfigResource.TOPIC -> TopicChecks.check(layers.get(), after);
+            case ConfigResource.TOPIC -> TopicChecks.check(layers.get(), resource.name(), before, after);
             case ConfigResource.GROUP -> GroupChecks.check(layers.get(), after);
             case ConfigResource.CLIENT_METRICS -> ClientMetricsChecks.check(after);
             default -> BrokerChecks.check(layers.get(), resource.name().isEmpty(),

@@ -199,7 +199,7 @@ final class NodeReading {
             }
         }
         settings.unknown().forEach(unknown -> {
-            if (AccessSettings.isOfAuthorizer(unknown.key())) return;
+            if (AccessSettings.isOfAuthorizer(unknown.key()) || TierStoreSettings.has(settings, unknown.key())) return;
             if (!unknown.key().startsWith("listener.name.")) warnings.add(unknown.toString());
         });
     }

@@ -1,5 +1,6 @@
 package moldau.broker.config;
 
+import java.util.List;
 import static moldau.base.settings.Setting.ofBoolean;
 import static moldau.base.settings.Setting.ofDouble;
 import static moldau.base.settings.Setting.ofInt;
@@ -125,6 +126,19 @@ public final class TieringSettings {
     public static final Setting<Boolean> REMOTE_LOG_STORAGE_SYSTEM_ENABLE =
             TABLE.add(ofBoolean("remote.log.storage.system.enable", false)
                     .note("Whether topics may be tiered."));
+
+    /// Ours: the tier's cache is in memory.
+    public static final Setting<Long> MOLDAU_REMOTE_CACHE_BYTES =
+            TABLE.add(ofLong("moldau.remote.cache.bytes", 64 << 20).atLeast(1 << 20).internal()
+                    .note("Memory for what was read from the remote tier."));
+
+    /// Ours: for a cluster that has lost its disks. A broker's setting, since whoever gives it gets others' records.
+    public static final Setting<List<String>> MOLDAU_REMOTE_RESTORE =
+            TABLE.add(Setting.ofList("moldau.remote.restore").internal()
+                    .note("Folders of the remote tier whose segments go to new tiered topics of the same names."));
+
+    /// Says which segments are in the tier.
+    public static final String METADATA_TOPIC = "__remote_log_metadata";
 
     private TieringSettings() {}
 }

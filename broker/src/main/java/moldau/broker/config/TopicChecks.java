@@ -11,8 +11,11 @@ final class TopicChecks {
     private TopicChecks() {}
 
     /// @param after all the topic would set itself; a null value is refused
-    static Problem check(ConfigLayers layers, Map<String, String> after) {
+    static Problem check(ConfigLayers layers, String name, Map<String, String> before, Map<String, String> after) {
         String complaint = complaint(layers, after);
+        if (complaint.isEmpty()) {
+            complaint = TieredTopicChecks.complaint(layers, name, before, TopicConfigs.effective(layers, after));
+        }
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_CONFIG, complaint);
     }
 
@@ -42,10 +45,6 @@ final class TopicChecks {
         if (lagMin > lagMax) {
             return "conflict topic config setting min.compaction.lag.ms (" + lagMin
                     + ") > max.compaction.lag.ms (" + lagMax + ")";
-        }
-        if (topic.get(TopicSettings.REMOTE_STORAGE_ENABLE)) {
-            return "Tiered Storage functionality is disabled in the broker. "
-                    + "Topic cannot be configured with remote log storage.";
         }
         return "";
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Settings;
 import moldau.log.LogSettings;
+import moldau.log.Tiering;
 
 /// What holds for a topic: what it sets itself, over what its broker gives to all topics.
 public final class TopicConfigs {
@@ -42,6 +43,7 @@ public final class TopicConfigs {
                 .withRetention(topic.get(TopicSettings.RETENTION_MS),
                         topic.get(TopicSettings.RETENTION_BYTES))
                 .withFileDeleteDelayMs(topic.get(TopicSettings.FILE_DELETE_DELAY_MS))
+                .withTiering(tiering(topic))
                 .withPreallocation(topic.get(TopicSettings.PREALLOCATE))
                 .withCleanup(policy.contains("delete"), policy.contains("compact"))
                 .withTimestamps(
@@ -55,6 +57,25 @@ public final class TopicConfigs {
                         topic.get(TopicSettings.MIN_COMPACTION_LAG_MS),
                         topic.get(TopicSettings.MAX_COMPACTION_LAG_MS),
                         topic.get(TopicSettings.DELETE_RETENTION_MS)));
+    }
+
+    private static Tiering tiering(Settings topic) {
+        if (!topic.get(TopicSettings.REMOTE_STORAGE_ENABLE) && !topic.get(TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE)) {
+            return Tiering.OFF;
+        }
+        long localMs = TieredTopicChecks.local(topic, TopicSettings.RETENTION_MS, TopicSettings.LOCAL_RETENTION_MS);
+        long localBytes =
+                TieredTopicChecks.local(topic, TopicSettings.RETENTION_BYTES, TopicSettings.LOCAL_RETENTION_BYTES);
+        return new Tiering(topic.get(TopicSettings.REMOTE_STORAGE_ENABLE),
+                !topic.get(TopicSettings.REMOTE_LOG_COPY_DISABLE),
+                        topic.get(TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE),
+                localMs, localBytes, lag(topic.get(TopicSettings.REMOTE_COPY_LAG_MS), localMs),
+                lag(topic.get(TopicSettings.REMOTE_COPY_LAG_BYTES), localBytes));
+    }
+
+    /// A lag of -1 is as long as the segment stays on the disk (KIP-1241).
+    private static long lag(long given, long local) {
+        return given < 0 ? local : given;
     }
 
     private static LogSettings.Durability durability(Settings topic) {

@@ -148,5 +148,10 @@ public final class TopicSettings {
                     .oneOf("replicated", "fsync").internal()
                     .note("Whether a batch counts once it is on its replicas or once on disk."));
 
+    /// Ours: Apache Kafka refuses to tier a compacted topic, and so do we unless it is asked for.
+    public static final Setting<Boolean> MOLDAU_REMOTE_COMPACT =
+            TABLE.add(ofBoolean("moldau.remote.compact", false).internal()
+                    .note("Whether the topic may be both compacted and tiered."));
+
     private TopicSettings() {}
 }

@@ -15,6 +15,7 @@ import moldau.base.settings.Settings;
 /// A test holds that every setting is either obeyed or here.
 public final class WithoutEffect {
     private static final String NO_PLUG_INS = "Moldau loads no plug-ins";
+    private static final String TIER_BUILT_IN = "tiered storage is built in, and needs no plug-in";
     private static final String NO_METRICS = "Moldau has no metrics for reporters yet";
     private static final String NO_QUEUE =
             "there is no queue of requests: the next one of a connection waits "
@@ -53,10 +54,15 @@ public final class WithoutEffect {
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_NUM_WARMUP_REPLICAS.key(), NO_WARM_UP),
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS.key(),
                     "no descriptions of topologies are kept"),
-            Map.entry("log.remote.", "there is no tiered storage yet"),
-            Map.entry("remote.", "there is no tiered storage yet"),
-            Map.entry(TieringSettings.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE.key(), "there is no tiered storage yet"),
-            Map.entry("log.local.retention.", "there is no tiered storage yet"),
+            Map.entry(TieringSettings.REMOTE_FETCH_MAX_WAIT_MS.key(),
+                    "a fetch waits for the tier as long as for new records, and the next one finds what came late"),
+            Map.entry("remote.log.index.file.cache.", "indexes of the tier are kept in moldau.remote.cache.bytes"),
+            Map.entry(TieringSettings.REMOTE_LOG_MANAGER_THREAD_POOL_SIZE.key(), LOOPS),
+            Map.entry(TieringSettings.REMOTE_LOG_METADATA_CUSTOM_METADATA_MAX_BYTES.key(), TIER_BUILT_IN),
+            Map.entry(TieringSettings.REMOTE_LOG_METADATA_MANAGER_CLASS_PATH.key(), TIER_BUILT_IN),
+            Map.entry(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_CLASS_PATH.key(), TIER_BUILT_IN),
+            Map.entry(TieringSettings.REMOTE_LOG_METADATA_MANAGER_LISTENER_NAME.key(),
+                    "brokers reach the tier's metadata by their inter-broker listener"),
             Map.entry(AccessSettings.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS.key(),
                     "expired tokens go when others come"),
             Map.entry(AccessSettings.PRINCIPAL_BUILDER_CLASS.key(), NO_PLUG_INS),

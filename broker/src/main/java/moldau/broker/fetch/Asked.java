@@ -1,10 +1,11 @@
 package moldau.broker.fetch;
 
+import java.nio.ByteBuffer;
+import java.util.List;
 import moldau.base.Disk;
 import moldau.broker.partition.Throttle;
 import moldau.log.AbortedTransaction;
 import moldau.wire.Uuid;
-import java.util.List;
 
 /// One partition a fetch asks for, and what was found there this time. Kept by its session from one
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
@@ -44,6 +45,9 @@ public final class Asked {
     /// What `records` count for when they are sent; null for nothing.
     Throttle throttle;
     Disk.Slice records;
+
+    /// In place of `records`, where they come from the tier.
+    ByteBuffer remoteRecords;
     List<AbortedTransaction> aborted;
 
     /// @param topic null where the client gave an id that we do not know
@@ -73,16 +77,21 @@ public final class Asked {
     void releaseRecords() {
         if (records != null) records.release();
         records = null;
+        remoteRecords = null;
     }
 
     int recordBytes() {
-        return records == null ? 0 : records.bytes();
+        return records != null ? records.bytes() : remoteRecords != null ? remoteRecords.remaining() : 0;
+    }
+
+    boolean hasRecords() {
+        return records != null || remoteRecords != null;
     }
 
     /// Whether an incremental answer must speak of it (behaviour 93).
     boolean isNews() {
         return error != 0
-                || records != null
+                || hasRecords()
                 || divergingEpoch >= 0
                 || preferredReplica >= 0
                 || highWatermark != toldHighWatermark

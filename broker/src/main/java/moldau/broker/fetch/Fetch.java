@@ -125,7 +125,7 @@ public final class Fetch {
 
     private static void count(List<Asked> told, Shard home, boolean isFollower) {
         for (Asked each : told) {
-            if (each.records == null) continue;
+            if (!each.hasRecords()) continue;
             if (isFollower) home.traffic().copiedOut(each.recordBytes());
             else home.traffic().read(each.topic, each.recordBytes());
         }
@@ -150,7 +150,7 @@ public final class Fetch {
             if (answer.all() == null && !asked.isNews()) continue;
             told.add(asked);
             asked.told();
-            if (asked.records != null) withRecords.add(Map.entry(entry.getKey(), asked));
+            if (asked.hasRecords()) withRecords.add(Map.entry(entry.getKey(), asked));
         }
         for (var entry : withRecords) session.toTheEnd(entry.getKey(), entry.getValue());
         return told;

@@ -85,6 +85,8 @@ final class FetchAnswers {
             if (asked.throttle != null) asked.throttle.record(asked.records.bytes());
             out.records(asked.records, flexible);
             asked.records = null; // now the frame's
+        } else if (asked.remoteRecords != null) {
+            out.records(asked.remoteRecords, flexible);
         } else {
             out.bytesSize(0, flexible);
         }

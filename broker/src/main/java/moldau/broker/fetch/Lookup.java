@@ -1,11 +1,13 @@
 package moldau.broker.fetch;
 
+import moldau.broker.partition.Tier;
 import java.util.List;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.EpochEnd;
 import moldau.log.Log;
+import moldau.log.tier.RemoteRun;
 import moldau.replication.isr.Leading;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -55,12 +57,18 @@ final class Lookup {
             Shard shard, Partition partition, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
         Log log = partition.log();
         if (asked.lastFetchedEpoch >= 0 && diverges(log, asked)) return;
-        if (asked.fetchOffset < log.startOffset() || asked.fetchOffset > log.endOffset()) {
+        if (asked.fetchOffset < log.earliestOffset() || asked.fetchOffset > log.endOffset()) {
             asked.error = Errors.OFFSET_OUT_OF_RANGE;
             return;
         }
-        if (asked.isAgain) againAsked(shard, partition, asked);
+        boolean isRemote = partition.isRemote(asked.fetchOffset);
         boolean follower = terms.follower() >= 0;
+        if (isRemote && follower) {
+            asked.error = Errors.OFFSET_MOVED_TO_TIERED_STORAGE;
+            asked.startOffset = log.earliestOffset();
+            return;
+        }
+        if (asked.isAgain && !isRemote) againAsked(shard, partition, asked);
         if (follower) {
             var replica = new Leading.Follower(
                     terms.follower(), terms.reader().brokerEpoch(), asked.followerStartOffset);
@@ -74,7 +82,7 @@ final class Lookup {
         }
         asked.highWatermark = log.highWatermark();
         asked.lastStableOffset = log.lastStableOffset();
-        asked.startOffset = log.startOffset();
+        asked.startOffset = log.earliestOffset();
         long upTo = follower ? log.endOffset() : partition.visibleEnd(terms.committedOnly());
         boolean tellsAborted = terms.committedOnly() && !follower;
         if (tellsAborted) asked.aborted = List.of();
@@ -84,6 +92,10 @@ final class Lookup {
             if (asked.preferredReplica >= 0) return;
         }
         if (asked.fetchOffset >= upTo || terms.isOverQuota()) return;
+        if (isRemote) {
+            readRemote(partition, asked, Math.min(asked.bytesMax, bytesLeft), first, terms.committedOnly());
+            return;
+        }
         if (follower && partition.isLeadingThrottled()) {
             asked.throttle = shard.throttles().leading();
             boolean waits = !partition.leading().replicas().isInSync(terms.follower());
@@ -96,6 +108,15 @@ final class Lookup {
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);
         }
+    }
+
+    private static void readRemote(Partition partition, Asked asked, int bytes, boolean first, boolean committedOnly) {
+        // The broker was started without the tier that has these records.
+        if (partition.tier() == Tier.NONE) asked.error = Errors.KAFKA_STORAGE_ERROR;
+        RemoteRun run = partition.tier().read(asked.fetchOffset, bytes, first, committedOnly);
+        if (run == null) return;
+        asked.remoteRecords = run.batches();
+        if (committedOnly) asked.aborted = run.aborted();
     }
 
     /// An id that nobody knows is no secret.
@@ -122,7 +143,7 @@ final class Lookup {
         asked.divergingEndOffset = end.endOffset();
         asked.highWatermark = log.highWatermark();
         asked.lastStableOffset = log.lastStableOffset();
-        asked.startOffset = log.startOffset();
+        asked.startOffset = log.earliestOffset();
         return true;
     }
 

@@ -50,7 +50,7 @@ final class Part {
             each.forgetFindings();
             lookUp(each, Math.max(0, left), first);
             left -= each.recordBytes();
-            first &= each.records == null;
+            first &= !each.hasRecords();
         }
         if (watch && watches == null && !gone) watchAll();
     }

@@ -2,7 +2,6 @@ package moldau.broker.fetch;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import moldau.base.Disk;
 import moldau.base.Loop;
 import moldau.broker.connection.Request;
 import moldau.broker.partition.Shard;
@@ -159,9 +158,8 @@ final class Reading {
         long left = terms.maxBytes();
         boolean first = true;
         for (Asked each : asked) {
-            Disk.Slice records = each.records;
-            if (records == null) continue;
-            if (!first && records.bytes() > left) each.releaseRecords();
+            if (!each.hasRecords()) continue;
+            if (!first && each.recordBytes() > left) each.releaseRecords();
             left -= each.recordBytes();
             first = false;
         }

@@ -55,7 +55,7 @@ public record PartitionFigures(
     public record LogFigures(
             long start, long end, long highWatermark, long stableLag, int segments, long bytes, int producers) {
         static LogFigures of(Log log) {
-            return new LogFigures(log.startOffset(), log.endOffset(), log.highWatermark(),
+            return new LogFigures(log.earliestOffset(), log.endOffset(), log.highWatermark(),
                     log.highWatermark() - log.lastStableOffset(), log.segmentCount(), log.sizeBytes(),
                             log.producerCount());
         }

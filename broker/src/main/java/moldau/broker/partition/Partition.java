@@ -293,7 +293,7 @@ public final class Partition {
             log.highWatermark(now);
             shard.witness().saw("told", this, now, epoch);
         }
-        if (startOffset > log.startOffset()) log.raiseStart(Math.min(startOffset, log.highWatermark()));
+        if (startOffset > log.earliestOffset()) log.raiseStart(Math.min(startOffset, log.highWatermark()));
         if (now > before) watchers.news();
     }
 
@@ -375,7 +375,7 @@ public final class Partition {
 
     /// The least start among the logs of all replicas that live; -1 while that is not known.
     public long lowWatermark() {
-        return leading.lowWatermark(log.startOffset(), id -> {
+        return leading.lowWatermark(log.earliestOffset(), id -> {
             BrokerImage broker = shard.image().broker(id);
             return broker != null && !broker.fenced();
         });
@@ -408,6 +408,20 @@ public final class Partition {
     /// Raises the log's start, as DeleteRecords asks.
     public void raiseStart(long offset) {
         log.raiseStart(offset);
+        watchers.news();
+    }
+
+    /// Whether `offset` is one of the partition's that only its [#tier] has.
+    public boolean isRemote(long offset) {
+        return offset < log.startOffset() && offset >= log.earliestOffset();
+    }
+
+    public Tier tier() {
+        return shard.tierOf(this);
+    }
+
+    /// Readers that found nothing may find something now.
+    public void news() {
         watchers.news();
     }
 

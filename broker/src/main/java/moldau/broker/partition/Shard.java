@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import moldau.base.Clock;
 import moldau.base.LogDir;
 import moldau.base.Loop;
@@ -40,6 +41,7 @@ public final class Shard {
     private long imageEnd;
     private Joins joins = (_, _) -> {};
     private Suspicions scrubbing;
+    private Function<Partition, Tier> tiers = _ -> Tier.NONE;
 
     /// Hears of followers that have all that is committed and are not counted as in sync.
     public interface Joins {
@@ -144,6 +146,15 @@ public final class Shard {
     /// Who looks for rot; before anything is read.
     public void scrubbing(Suspicions scrubbing) {
         this.scrubbing = scrubbing;
+    }
+
+    Tier tierOf(Partition partition) {
+        return tiers.apply(partition);
+    }
+
+    /// Who knows the remote tier of each partition; before anything is read.
+    public void tiers(Function<Partition, Tier> tiers) {
+        this.tiers = tiers;
     }
 
     /// The end of the metadata that [#image] is made of.

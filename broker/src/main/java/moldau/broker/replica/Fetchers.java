@@ -1,6 +1,7 @@
 package moldau.broker.replica;
 
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import moldau.base.Endpoint;
@@ -25,6 +26,7 @@ public final class Fetchers implements Component {
     private final TreeMap<Integer, Fetcher[]> byLeader = new TreeMap<>();
     private int count;
     private boolean stopped;
+    private BooleanSupplier beginsAtTierEnd = () -> false;
 
     /// This broker, as leaders know it.
     ///
@@ -89,6 +91,15 @@ public final class Fetchers implements Component {
     public void stop() {
         stopped = true;
         closeAll();
+    }
+
+    /// @param setting `follower.fetch.last.tiered.offset.enable` as of now
+    public void beginsAtTierEnd(BooleanSupplier setting) {
+        beginsAtTierEnd = setting;
+    }
+
+    boolean beginsAtTierEnd() {
+        return beginsAtTierEnd.getAsBoolean();
     }
 
     boolean isStopped() {

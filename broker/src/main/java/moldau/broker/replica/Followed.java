@@ -46,10 +46,10 @@ final class Followed extends FetchSession.Member implements Copy {
     protected boolean note(int bytesMax) {
         Log log = partition.log();
         isAsked = true;
-        boolean same = fetchOffset == log.endOffset() && startOffset == log.startOffset()
+        boolean same = fetchOffset == log.endOffset() && startOffset == log.earliestOffset()
                 && latestEpoch == log.latestEpoch() && bytes == bytesMax;
         fetchOffset = log.endOffset();
-        startOffset = log.startOffset();
+        startOffset = log.earliestOffset();
         latestEpoch = log.latestEpoch();
         bytes = bytesMax;
         return !same;
@@ -68,7 +68,7 @@ final class Followed extends FetchSession.Member implements Copy {
 
     @Override
     public long startOffset() {
-        return partition.log().startOffset();
+        return partition.log().earliestOffset();
     }
 
     @Override

@@ -130,6 +130,7 @@ final class Lane {
             switch (row.errorCode()) {
                 case Errors.NONE -> good(of, row);
                 case Errors.OFFSET_OUT_OF_RANGE -> askBounds(of);
+                case Errors.OFFSET_MOVED_TO_TIERED_STORAGE -> enterTier(of);
                 case Errors.FENCED_LEADER_EPOCH -> of.following.fenced();
                 default -> failed(of, Errors.name(row.errorCode()));
             }
@@ -185,6 +186,12 @@ final class Lane {
         } catch (DiskFault fault) {
             all.shard().broken(of.partition, fault);
         }
+    }
+
+    private void enterTier(Followed of) {
+        Endpoint at = all.endpoint(fetcher.leader());
+        if (at == null) failed(of, "its address is not known");
+        else new TierEntry(all, fetcher, of, peers.at(at)).start();
     }
 
     /// Asks where the leader's log ends, and then where it starts.

@@ -27,6 +27,7 @@ import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waiter;
 import moldau.log.Log;
 import moldau.log.Origin;
+import moldau.log.tier.RemoteRun;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
 import moldau.state.share.StateBatch;
@@ -140,6 +141,10 @@ public final class DeadLetterSender implements Component {
             again(parcel, Errors.KAFKA_STORAGE_ERROR);
             return;
         }
+        if (letters == null) {
+            again(parcel, Errors.NONE);
+            return;
+        }
         Consumer<Short> outcome = error -> shard.loop().insist(() -> {
             if (error == Errors.NONE) parcel.sent.accept(letters.last);
             else if (isFinal(error)) drop(parcel, Errors.message(error));
@@ -207,9 +212,11 @@ public final class DeadLetterSender implements Component {
     /// @param last the offset of the last record that has a letter in `batch`
     private record Letters(ByteBuffer batch, long last) {}
 
+    /// @return null while the records are on their way from the tier
     private Letters write(Parcel parcel, int bytesMax) {
         var originals = new HashMap<Long, moldau.wire.batch.Record>();
         long last = parcel.terms.copiesRecords() ? read(parcel, originals) : parcel.dead.last();
+        if (last < 0) return null;
         long wallMs = shard.clock().wallMs();
         try (var builder = new BatchBuilder()) {
             builder.begin();
@@ -232,11 +239,15 @@ public final class DeadLetterSender implements Component {
 
     /// Finds the dead records that lie in one batch of the log; deleted ones stay without.
     ///
-    /// @return the last offset that was looked for
+    /// @return the last offset that was looked for; -1 while the batch is on its way from the tier
     private static long read(Parcel parcel, Map<Long, moldau.wire.batch.Record> into) {
         Log log = parcel.source.log();
         StateBatch dead = parcel.dead;
-        if (dead.first() < log.startOffset()) return Math.min(dead.last(), log.startOffset() - 1);
+        if (dead.first() < log.earliestOffset()) return Math.min(dead.last(), log.earliestOffset() - 1);
+        if (parcel.source.isRemote(dead.first())) {
+            RemoteRun run = parcel.source.tier().read(dead.first(), 1, true, false);
+            return run == null ? -1 : read(new Batch().wrap(run.batches()), dead, into);
+        }
         Disk.Slice slice = dead.first() < log.endOffset() ? log.read(dead.first(), 1, true, log.endOffset()) : null;
         if (slice == null) return dead.last();
         var bytes = ByteBuffer.allocate(slice.bytes());
@@ -245,7 +256,10 @@ public final class DeadLetterSender implements Component {
         } finally {
             slice.release();
         }
-        Batch batch = new Batch().wrap(bytes.flip());
+        return read(new Batch().wrap(bytes.flip()), dead, into);
+    }
+
+    private static long read(Batch batch, StateBatch dead, Map<Long, moldau.wire.batch.Record> into) {
         try (var records = new Records()) {
             for (records.over(batch); !batch.isControl() && records.next() && records.offset() <= dead.last(); ) {
                 if (records.offset() >= dead.first()) into.put(records.offset(), records.record());

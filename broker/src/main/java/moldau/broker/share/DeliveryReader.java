@@ -8,6 +8,7 @@ import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.partition.Partition;
 import moldau.log.AbortedTransaction;
+import moldau.log.tier.RemoteRun;
 import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition;
 import moldau.wire.Errors;
@@ -45,10 +46,10 @@ final class DeliveryReader {
         try {
             int pieceBytes = PIECE_BYTES_MIN;
             while (next != SharePartition.NOTHING && next < upTo && readBytes < READ_BYTES_MAX) {
-                Disk.Slice slice = partition.read(next, pieceBytes, true, upTo);
-                if (slice == null) break;
-                readBytes += slice.bytes();
-                if (!show(slice, next, upTo, bytesMax, isFirst)) break;
+                Piece piece = piece(next, pieceBytes, upTo);
+                if (piece == null) break;
+                readBytes += piece.bytes.remaining();
+                if (!show(piece.bytes, piece.aborted, upTo, bytesMax, isFirst)) break;
                 if (acquisition.nextOffset() == next) throw new Malformed("no batch for offset " + next);
                 next = acquisition.nextOffset();
                 pieceBytes = Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
@@ -69,17 +70,29 @@ final class DeliveryReader {
         return Errors.KAFKA_STORAGE_ERROR;
     }
 
-    /// @return whether there is room for more
-    private boolean show(Disk.Slice slice, long from, long upTo, int bytesMax, boolean isFirst) {
+    private record Piece(ByteBuffer bytes, List<AbortedTransaction> aborted) {}
+
+    /// @return null if there is nothing, or the tier is being asked: the partition has news then
+    private Piece piece(long from, int bytesMax, long upTo) {
+        if (partition.isRemote(from)) {
+            RemoteRun run = partition.tier().read(from, bytesMax, true, committedOnly);
+            return run == null ? null : new Piece(run.batches(), committedOnly ? run.aborted() : List.of());
+        }
+        Disk.Slice slice = partition.read(from, bytesMax, true, upTo);
+        if (slice == null) return null;
         var bytes = ByteBuffer.allocate(slice.bytes());
-        List<AbortedTransaction> aborted;
         try {
             slice.file().read(slice.position(), bytes);
-            aborted = committedOnly ? partition.log().abortedTransactions(from, upTo, slice) : List.of();
+            return new Piece(bytes.flip(),
+                    committedOnly ? partition.log().abortedTransactions(from, upTo, slice) : List.of());
         } finally {
             slice.release();
         }
-        for (var batches = new Batches().over(bytes.flip()); batches.next(); ) {
+    }
+
+    /// @return whether there is room for more
+    private boolean show(ByteBuffer bytes, List<AbortedTransaction> aborted, long upTo, int bytesMax, boolean isFirst) {
+        for (var batches = new Batches().over(bytes); batches.next(); ) {
             Batch batch = batches.batch();
             long next = acquisition.nextOffset();
             if (next == SharePartition.NOTHING) return false;

@@ -20,20 +20,37 @@ final class FirstOffset {
         if (!partition.isLeader()) {
             found.accept(UNKNOWN);
         } else if (rule.equals("earliest")) {
-            found.accept(partition.log().startOffset());
+            found.accept(partition.log().earliestOffset());
         } else if (!partition.leading().knowsHighWatermark()) {
             shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> find(partition, rule, found));
         } else if (rule.startsWith(BY_DURATION)) {
             Duration back = Duration.parse(rule.substring(BY_DURATION.length()));
             long wallMs = shard.clock().wallMs();
-            long end = partition.log().highWatermark();
-            TimeSearch search = partition.log().searchTime(
-                    back.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - back.toMillis(), end);
-            var offset = new long[1];
-            shard.work().run(null, () -> offset[0] = search.run().offset(), shard.loop(),
-                    failure -> found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]));
+            byTime(partition, back.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - back.toMillis(), 0, found);
         } else {
             found.accept(partition.log().highWatermark());
+        }
+    }
+
+    /// @param searchedEnd no record below it is as late
+    private static void byTime(Partition partition, long timestampMs, long searchedEnd, LongConsumer found) {
+        long start = partition.log().startOffset();
+        if (!partition.isLeader()) {
+            found.accept(UNKNOWN);
+        } else if (searchedEnd < start && partition.isRemote(start - 1)) {
+            partition.tier().search(timestampMs, first -> {
+                if (first != null && first.offset() < 0) byTime(partition, timestampMs, start, found);
+                else found.accept(first == null ? UNKNOWN : first.offset());
+            });
+        } else {
+            long end = partition.log().highWatermark();
+            TimeSearch search = partition.log().searchTime(timestampMs, end);
+            var offset = new long[1];
+            partition.shard().work().run(null, () -> offset[0] = search.run().offset(), partition.shard().loop(),
+                    failure -> {
+                        if (partition.isRemote(start)) byTime(partition, timestampMs, start, found);
+                        else found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]);
+                    });
         }
     }
 }

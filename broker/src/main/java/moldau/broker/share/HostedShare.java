@@ -139,7 +139,7 @@ final class HostedShare {
     long bytesAhead() {
         if (!hasWork()) return 0;
         long next = machine.nextOffset(terms().rules());
-        return partition.log().bytesFrom(Math.max(next, partition.log().startOffset()));
+        return partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
     }
 
     private boolean hasWork() {
@@ -154,7 +154,7 @@ final class HostedShare {
         usedMs = shard.clock().nowMs();
         if (!hasWork()) return Delivery.NOTHING;
         ShareGroupConfigs.Terms terms = terms();
-        machine.skip(machine.start(), partition.log().startOffset() - 1);
+        machine.skip(machine.start(), partition.log().earliestOffset() - 1);
         var acquisition = new Acquisition(machine, terms.rules(), demand, usedMs);
         Delivery delivery = new DeliveryReader(partition, acquisition, terms.committedOnly()).read(bytesMax, isFirst);
         flush();

@@ -13,6 +13,7 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.partition.Tier;
 import moldau.log.Removal;
 import moldau.log.TopicPartition;
 import moldau.replication.isr.Following;
@@ -217,8 +218,31 @@ public final class AssignedPartitions {
     private void assume(Partition partition, PartitionImage now, ClusterImage image) {
         // What this turn gathered belongs to the epoch it was gathered in.
         shard.writeGathered();
-        if (registered && now.leader() == nodeId && now.isr().has(nodeId)) lead(partition, now, image);
-        else follow(partition, now);
+        boolean isAppointed = registered && now.leader() == nodeId && now.isr().has(nodeId);
+        if (isAppointed && (partition.isLeader() || partition.tier().mayLead(now.leaderEpoch()))) {
+            lead(partition, now, image);
+        } else {
+            follow(partition, now);
+        }
+    }
+
+    /// Its tier has kept it from leading, and may not any more.
+    public void reconsider(Partition partition) {
+        ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
+        PartitionImage now = image.partition(partition.topicId(), partition.name().partition());
+        if (!stopped && now != null) assume(partition, now, image);
+    }
+
+    /// Drops a log and begins it behind what its tier has.
+    public void beginAnew(Partition partition, Tier.Beginning beginning) {
+        later(partition.truncateFully(beginning.offset()));
+        partition.log().tier().continueFrom(beginning.past().history(), beginning.past().producers());
+        wasCut(partition);
+    }
+
+    /// Whether the image is as new as this life of the broker, or newer.
+    public boolean isRegistered() {
+        return registered && !busy;
     }
 
     private void follow(Partition partition, PartitionImage now) {

@@ -109,7 +109,7 @@ public final class LogCloser {
         } catch (DiskFault _) {
             clean = false;
         }
-        closed.add(new Closed(partition.name(), partition.directory(), log.endOffset(), log.startOffset(),
+        closed.add(new Closed(partition.name(), partition.directory(), log.endOffset(), log.tier().deletedBefore(),
                 log.highWatermark(), clean));
         if (partition.copy() != null) closeCopy(partition, closed, flushes);
     }

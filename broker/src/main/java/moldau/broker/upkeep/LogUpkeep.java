@@ -165,7 +165,7 @@ public final class LogUpkeep implements Component {
 
     private void noteStartOffsets() {
         note(Logs.Checkpoint.LOG_START, partition ->
-                partition.log().startOffset() > 0 ? partition.log().startOffset() : -1);
+                partition.log().tier().deletedBefore() > 0 ? partition.log().tier().deletedBefore() : -1);
     }
 
     private void note(Logs.Checkpoint kind, OffsetOf offset) {

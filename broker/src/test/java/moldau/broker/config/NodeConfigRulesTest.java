@@ -50,7 +50,7 @@ class NodeConfigRulesTest {
                 + "replicas in the following format: "
                 + "[partitionId]:[brokerId],[partitionId]:[brokerId],...");
         refused(TOPIC, 40, "remote.storage.enable", "true", "Tiered Storage functionality is "
-                + "disabled in the broker. Topic cannot be configured with remote log storage.");
+                + "disabled in the broker. Set remote.log.storage.system.enable=true on brokers and controllers first.");
     }
 
     @Test

@@ -128,10 +128,11 @@ public final class Topic {
         for (DescribeConfigsResponse.Config each : admin.configs(Admin.TOPIC, name, null)) {
             if (each.configSource() == OWN_CONFIG) configs.put(each.name(), each.value());
         }
+        TierBounds tier = TierBounds.of(admin, partitions, configs);
         var sorted = new ArrayList<>(topic.partitions());
         sorted.sort((a, b) -> Integer.compare(a.partitionIndex(), b.partitionIndex()));
         if (isJson) {
-            out.println(json(topic, sorted, configs, starts, ends));
+            out.println(json(topic, sorted, configs, starts, ends, tier));
             return;
         }
         out.println(name + ": " + count(sorted.size(), "partition") + ", "
@@ -146,6 +147,7 @@ public final class Topic {
                     ids(each.isrNodes()), starts.get(at), ends.get(at));
         }
         table.print(out);
+        if (tier != null) tier.print(out, starts, ends);
         HeldBack.print(out, admin, ends);
     }
 
@@ -156,7 +158,8 @@ public final class Topic {
     }
 
     private static Json json(MetadataResponse.Topic topic, List<MetadataResponse.Partition> sorted,
-            Map<String, String> configs, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+            Map<String, String> configs, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
+            TierBounds tier) {
         Json json = new Json().begin().put("name", topic.name()).put("id", topic.topicId().toString());
         json.name("configs").begin();
         configs.forEach(json::put);
@@ -168,7 +171,9 @@ public final class Topic {
             for (int id : each.replicaNodes()) json.add(id);
             json.endList().beginList("inSync");
             for (int id : each.isrNodes()) json.add(id);
-            json.endList().end();
+            json.endList();
+            if (tier != null) tier.put(json, at);
+            json.end();
         }
         return json.endList().end();
     }

@@ -81,6 +81,12 @@ public final class Following {
                 : new Cut.To(leadersEnd);
     }
 
+    /// The log is dropped, and begins behind what the remote tier has.
+    public void begunAnew() {
+        failures = 0;
+        isCutting = true;
+    }
+
     private boolean mayCut() {
         return !isCutting && !isFenced;
     }

@@ -22,7 +22,7 @@ import moldau.wire.record.TopicRecord;
 /// CreateTopics: each topic is checked and answered for itself; those that pass become records.
 final class TopicCreation {
     private static final Set<String> MADE_BY_BROKERS =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata");
     /// More partitions in one request would make one batch of the metadata log too large.
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 

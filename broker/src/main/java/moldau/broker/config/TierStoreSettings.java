@@ -1,0 +1,179 @@
+package moldau.broker.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.base.settings.Secret;
+import moldau.base.settings.Setting;
+import moldau.base.settings.SettingTable;
+import moldau.base.settings.Settings;
+import static moldau.base.settings.Setting.ofBoolean;
+import static moldau.base.settings.Setting.ofInt;
+import static moldau.base.settings.Setting.ofList;
+import static moldau.base.settings.Setting.ofLong;
+import static moldau.base.settings.Setting.ofPassword;
+import static moldau.base.settings.Setting.ofShort;
+import static moldau.base.settings.Setting.ofString;
+
+/// The settings behind the prefixes `rsm.config.` and `rlmm.config.`: where the tier lies and how its objects are
+/// written, under the keys of Aiven's plug-in, and what `__remote_log_metadata` is like.
+public final class TierStoreSettings {
+    private static final SettingTable STORE = new SettingTable();
+    private static final SettingTable TOPIC = new SettingTable();
+
+    public static final Setting<String> BACKEND = STORE.add(ofString("storage.backend.class"));
+    public static final Setting<String> ROOT = STORE.add(ofString("storage.root").nonEmpty());
+    public static final Setting<String> BUCKET = STORE.add(ofString("storage.s3.bucket.name").nonEmpty());
+    public static final Setting<String> REGION = STORE.add(ofString("storage.s3.region").nonEmpty());
+    public static final Setting<String> ENDPOINT = STORE.add(ofString("storage.s3.endpoint.url").nonEmpty());
+    public static final Setting<Boolean> PATH_STYLE =
+            STORE.add(ofBoolean("storage.s3.path.style.access.enabled", false));
+    public static final Setting<String> STORAGE_CLASS = STORE.add(ofString("storage.s3.storage.class").nonEmpty());
+    public static final Setting<Integer> PART_BYTES =
+            STORE.add(ofInt("storage.s3.multipart.upload.part.size", 8 << 20).atLeast(5 << 20));
+    public static final Setting<Long> CALL_MS = STORE.add(ofLong("storage.s3.api.call.timeout", 120_000).atLeast(1));
+    public static final Setting<Long> ATTEMPT_MS =
+            STORE.add(ofLong("storage.s3.api.call.attempt.timeout", 30_000).atLeast(1));
+    public static final Setting<Secret> KEY_ID = STORE.add(ofPassword("storage.aws.access.key.id"));
+    public static final Setting<Secret> KEY_SECRET = STORE.add(ofPassword("storage.aws.secret.access.key"));
+    public static final Setting<Secret> SESSION_TOKEN = STORE.add(ofPassword("storage.aws.session.token"));
+    public static final Setting<String> KEY_PREFIX = STORE.add(ofString("key.prefix", ""));
+    public static final Setting<Integer> CHUNK_BYTES = STORE.add(ofInt("chunk.size", 4 << 20).between(1024, 64 << 20));
+    public static final Setting<Boolean> COMPRESSES = STORE.add(ofBoolean("compression.enabled", false));
+    public static final Setting<Boolean> SPARES_COMPRESSED =
+            STORE.add(ofBoolean("compression.heuristic.enabled", false));
+    public static final Setting<Boolean> ENCRYPTS = STORE.add(ofBoolean("encryption.enabled", false));
+    public static final Setting<String> KEY_PAIR = STORE.add(ofString("encryption.key.pair.id").nonEmpty());
+    public static final Setting<List<String>> KEY_PAIRS = STORE.add(ofList("encryption.key.pairs"));
+
+    public static final Setting<Integer> PARTITIONS =
+            TOPIC.add(ofInt("remote.log.metadata.topic.num.partitions", 50).atLeast(1));
+    public static final Setting<Short> REPLICAS =
+            TOPIC.add(ofShort("remote.log.metadata.topic.replication.factor", 3).atLeast(1));
+    public static final Setting<Short> MIN_ISR = TOPIC.add(ofShort("remote.log.metadata.topic.min.isr", 2).atLeast(1));
+    public static final Setting<Long> RETENTION_MS = TOPIC.add(ofLong("remote.log.metadata.topic.retention.ms", -1));
+
+    private static final String AIVEN = "io.aiven.kafka.tieredstorage.RemoteStorageManager";
+
+    /// Where the tier lies.
+    public enum Place { NOWHERE, FOLDER, BUCKET }
+
+    private TierStoreSettings() {}
+
+    /// What a node that was let start has behind `rsm.config.`.
+    public static Settings store(Settings node) {
+        return Settings.parse(STORE, behind(node, storePrefix(node))).orThrow();
+    }
+
+    /// As [#store], behind `rlmm.config.`.
+    public static Settings topic(Settings node) {
+        return Settings.parse(TOPIC, behind(node, topicPrefix(node))).orThrow();
+    }
+
+    private static String storePrefix(Settings node) {
+        return node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX);
+    }
+
+    private static String topicPrefix(Settings node) {
+        return node.get(TieringSettings.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX);
+    }
+
+    private static Map<String, String> behind(Settings node, String prefix) {
+        var found = new HashMap<String, String>();
+        node.given().forEach((key, value) -> {
+            if (key.startsWith(prefix)) found.put(key.substring(prefix.length()), value);
+        });
+        return found;
+    }
+
+    /// The key that names the file with one half of a pair of keys.
+    ///
+    /// @param half `public` or `private`
+    public static String keyFile(String pair, String half) {
+        return KEY_PAIRS.key() + "." + pair + "." + half + ".key.file";
+    }
+
+    /// Whether a key of a node's file is one of these.
+    static boolean has(Settings node, String key) {
+        String ofStore = key.startsWith(storePrefix(node)) ? key.substring(storePrefix(node).length()) : "";
+        return STORE.has(ofStore) || ofStore.startsWith(KEY_PAIRS.key() + ".")
+                || key.startsWith(topicPrefix(node)) && TOPIC.has(key.substring(topicPrefix(node).length()));
+    }
+
+    /// Another plug-in's settings and objects would mean something else, so with one there is no tier.
+    public static Place place(Settings node) {
+        boolean isOurs = node.get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
+                && node.find(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME).orElse(AIVEN).equals(AIVEN)
+                && node.get(TieringSettings.REMOTE_LOG_METADATA_MANAGER_CLASS_NAME)
+                        .equals(TieringSettings.REMOTE_LOG_METADATA_MANAGER_CLASS_NAME.preset());
+        if (!isOurs) return Place.NOWHERE;
+        Map<String, String> store = behind(node, storePrefix(node));
+        String backend = store.get(BACKEND.key());
+        if (backend != null) {
+            return backend.strip().endsWith(".S3Storage") ? Place.BUCKET
+                    : backend.strip().endsWith(".FileSystemStorage") ? Place.FOLDER : Place.NOWHERE;
+        }
+        return store.containsKey(BUCKET.key()) ? Place.BUCKET
+                : store.containsKey(ROOT.key()) ? Place.FOLDER : Place.NOWHERE;
+    }
+
+    static void check(Settings node, List<String> complaints, List<String> warnings) {
+        String prefix = storePrefix(node);
+        if (place(node) == Place.NOWHERE) {
+            boolean isWanted = node.get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
+                    && node.get(BrokerSettings.PROCESS_ROLES).contains("broker");
+            if (isWanted) {
+                warnings.add("Tiered topics are kept whole on this broker's disk, since it has no remote tier: set "
+                        + prefix + ROOT.key() + " or " + prefix + BUCKET.key() + ", and name no plug-in but Aiven's.");
+            }
+            return;
+        }
+        if (Settings.parse(TOPIC, behind(node, topicPrefix(node))) instanceof Settings.Parsed.Bad bad) {
+            for (String each : bad.complaints()) complaints.add("Behind " + topicPrefix(node) + ": " + each);
+        }
+        switch (Settings.parse(STORE, behind(node, prefix))) {
+            case Settings.Parsed.Bad bad -> {
+                for (String each : bad.complaints()) complaints.add("Behind " + prefix + ": " + each);
+            }
+            case Settings.Parsed.Good(Settings store) -> {
+                for (String each : missing(store, place(node))) complaints.add(prefix + each);
+            }
+        }
+        for (String each : node.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {
+            if (each.matches("[\\w.-]+-[\\w-]{21}[AQgw]")) continue;
+            complaints.add(TieringSettings.MOLDAU_REMOTE_RESTORE.key() + " lists folders of the tier, each a topic's"
+                    + " name, a hyphen and its id of 22 characters; '" + each + "' is none.");
+        }
+    }
+
+    /// @return sentences that begin with a key
+    private static List<String> missing(Settings store, Place place) {
+        var all = new ArrayList<String>();
+        for (Setting<String> each : place == Place.FOLDER ? List.of(ROOT) : List.of(BUCKET, REGION)) {
+            if (!store.isGiven(each)) all.add(each.key() + " has to be set for this kind of tier.");
+        }
+        if (store.isGiven(ROOT) && store.isGiven(BUCKET) && !store.isGiven(BACKEND)) {
+            all.add(ROOT.key() + " and " + BUCKET.key() + " are both set: the tier is one of them.");
+        }
+        if (store.isGiven(KEY_ID) != store.isGiven(KEY_SECRET)) {
+            all.add(KEY_ID.key() + " and " + KEY_SECRET.key() + " are set both or not at all.");
+        }
+        if (!store.find(ENDPOINT).orElse("http://s3").matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
+            all.add(ENDPOINT.key() + " has to be like https://host or http://host:port.");
+        }
+        if (place == Place.FOLDER && ("/" + store.get(KEY_PREFIX)).matches(".*/(\\.\\.?)?/.*")) {
+            all.add(KEY_PREFIX.key() + " has to stay within the folder, like cluster-a/.");
+        }
+        if (store.get(ENCRYPTS) && !store.get(KEY_PAIRS).contains(store.find(KEY_PAIR).orElse(""))) {
+            all.add(KEY_PAIR.key() + " has to name one of " + KEY_PAIRS.key() + ", or nothing can be encrypted.");
+        }
+        for (String pair : store.get(KEY_PAIRS)) {
+            if (pair.contains(":")) all.add(KEY_PAIRS.key() + " takes no colon in the name of a pair.");
+            for (String key : List.of(keyFile(pair, "public"), keyFile(pair, "private"))) {
+                if (!store.given().containsKey(key)) all.add(key + " has to name a PEM file.");
+            }
+        }
+        return all;
+    }
+}

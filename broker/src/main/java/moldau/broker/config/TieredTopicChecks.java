@@ -1,0 +1,77 @@
+package moldau.broker.config;
+
+import java.util.Map;
+import java.util.Set;
+import moldau.base.settings.Setting;
+import moldau.base.settings.Settings;
+
+/// Whether a topic's settings about the remote tier fit together (KIP-405, KIP-950, KIP-1241).
+final class TieredTopicChecks {
+    /// Brokers load these from their own disks.
+    private static final Set<String> NEVER_TIERED =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", TieringSettings.METADATA_TOPIC);
+    private static final long AS_RETENTION = -2;
+
+    private TieredTopicChecks() {}
+
+    /// @param before what the topic has set until now
+    /// @return empty if they do
+    static String complaint(ConfigLayers layers, String name, Map<String, String> before, Settings topic) {
+        if (!topic.get(TopicSettings.REMOTE_STORAGE_ENABLE)) {
+            Settings was = TopicConfigs.effective(layers, before);
+            return was.get(TopicSettings.REMOTE_STORAGE_ENABLE) ? switchingOff(topic) : "";
+        }
+        if (!layers.effective().get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            return "Tiered Storage functionality is disabled in the broker. Set "
+                    + TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key()
+                            + "=true on brokers and controllers first.";
+        }
+        if (NEVER_TIERED.contains(name)) return name + " belongs to the brokers, which need all of it on their disks.";
+        if (isCompacted(topic) && !topic.get(TopicSettings.MOLDAU_REMOTE_COMPACT)) {
+            return "A compacted topic is tiered only with " + TopicSettings.MOLDAU_REMOTE_COMPACT.key()
+                    + "=true, since Apache Kafka could not take it over.";
+        }
+        String time = limits(topic, TopicSettings.RETENTION_MS, TopicSettings.LOCAL_RETENTION_MS,
+                TopicSettings.REMOTE_COPY_LAG_MS);
+        return !time.isEmpty() ? time : limits(topic, TopicSettings.RETENTION_BYTES,
+                TopicSettings.LOCAL_RETENTION_BYTES, TopicSettings.REMOTE_COPY_LAG_BYTES);
+    }
+
+    private static boolean isCompacted(Settings topic) {
+        return topic.get(TopicSettings.CLEANUP_POLICY).contains("compact");
+    }
+
+    private static String switchingOff(Settings topic) {
+        String readOnly = "To stop copying and keep what is there, set " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key()
+                + "=true instead.";
+        if (!topic.get(TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE)) {
+            return "Switching the tier off deletes the records that are only there: confirm it with "
+                    + TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE.key() + "=true. " + readOnly;
+        }
+        return !isCompacted(topic) ? ""
+                : "The tier of a compacted topic holds the latest values of keys, which would be lost. " + readOnly;
+    }
+
+    private static String limits(Settings topic, Setting<Long> total, Setting<Long> local, Setting<Long> lag) {
+        long all = topic.get(total);
+        long here = local(topic, total, local);
+        if (topic.get(TopicSettings.REMOTE_LOG_COPY_DISABLE) && here != all) {
+            return "With " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + " new records are on the disk only, so "
+                    + local.key() + " (" + here + ") has to be -2 or as " + total.key() + " (" + all + ").";
+        }
+        if (all >= 0 && (here < 0 || here > all)) {
+            return local.key() + " (" + here + ") would keep more on the disk than " + total.key() + " (" + all
+                    + ") keeps at all: lower the one or raise the other.";
+        }
+        if (here >= 0 && topic.get(lag) > here) {
+            return lag.key() + " (" + topic.get(lag) + ") would copy segments after " + local.key() + " (" + here
+                    + ") wants them gone: lower the one or raise the other.";
+        }
+        return "";
+    }
+
+    /// What is kept locally, with -2 resolved.
+    static long local(Settings topic, Setting<Long> total, Setting<Long> local) {
+        return topic.get(local) == AS_RETENTION ? topic.get(total) : topic.get(local);
+    }
+}

@@ -1,0 +1,113 @@
+package moldau.broker.replica;
+
+import java.util.List;
+import java.util.function.Consumer;
+import moldau.base.fault.DiskFault;
+import moldau.wire.Errors;
+import moldau.wire.conversation.Link;
+import moldau.wire.conversation.Silence;
+import moldau.wire.message.ListOffsetsRequest;
+import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.OffsetForLeaderEpochRequest;
+import moldau.wire.message.OffsetForLeaderEpochResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// How a follower begins whose leader has the next offset in the tier only (KIP-405, KIP-1023): it asks where the
+/// leader's disk begins, and in which epoch the offset before was written; the remote segment with that offset tells
+/// the epochs and producers, and the follower's log begins anew behind it. Any failure begins all again.
+final class TierEntry {
+    private static final Logger LOG = LoggerFactory.getLogger(TierEntry.class);
+    private static final long EARLIEST_LOCAL = -4;
+    private static final long EARLIEST_PENDING_UPLOAD = -6;
+
+    private final Fetchers all;
+    private final Fetcher fetcher;
+    private final Followed of;
+    private final Link leader;
+
+    TierEntry(Fetchers all, Fetcher fetcher, Followed of, Link leader) {
+        this.all = all;
+        this.fetcher = fetcher;
+        this.of = of;
+        this.leader = leader;
+    }
+
+    void start() {
+        of.isAsked = true;
+        askStart(of.endOffset() == 0 && all.beginsAtTierEnd() ? EARLIEST_PENDING_UPLOAD : EARLIEST_LOCAL);
+    }
+
+    private void askStart(long which) {
+        var row = ListOffsetsRequest.Partition.DEFAULT.withPartitionIndex(of.partition.name().partition())
+                .withCurrentLeaderEpoch(of.following.epoch()).withTimestamp(which);
+        var topic = ListOffsetsRequest.Topic.DEFAULT.withName(of.partition.name().topic()).withPartitions(List.of(row));
+        ask(ListOffsetsRequest.DEFAULT.withReplicaId(all.self().id()).withTopics(List.of(topic)), response -> {
+            var start = ((ListOffsetsResponse) response).topics().stream().flatMap(each -> each.partitions().stream())
+                    .filter(each -> each.errorCode() == Errors.NONE && each.offset() > 0).findFirst();
+            if (start.isPresent()) askEpoch(start.get().offset(), start.get().leaderEpoch());
+            else if (which != EARLIEST_LOCAL) askStart(EARLIEST_LOCAL);
+            else failed("it does not tell where its disk begins");
+        });
+    }
+
+    /// If `start` is the first offset of its epoch, the one before belongs to an earlier epoch.
+    private void askEpoch(long start, int epoch) {
+        if (epoch <= 0) {
+            find(start, epoch);
+            return;
+        }
+        var row = new OffsetForLeaderEpochRequest.Partition(
+                of.partition.name().partition(), of.following.epoch(), epoch - 1);
+        var topic = new OffsetForLeaderEpochRequest.Topic(of.partition.name().topic(), List.of(row));
+        ask(new OffsetForLeaderEpochRequest(all.self().id(), List.of(topic)), response -> {
+            var before = ((OffsetForLeaderEpochResponse) response).topics().stream()
+                    .flatMap(each -> each.partitions().stream())
+                    .filter(each -> each.errorCode() == Errors.NONE).findFirst();
+            if (before.isEmpty()) failed("it does not tell its epochs");
+            else find(start, before.get().endOffset() >= start ? before.get().leaderEpoch() : epoch);
+        });
+    }
+
+    private void find(long start, int epochBefore) {
+        of.partition.tier().beginning(start - 1, epochBefore, beginning -> {
+            if (!of.isCurrent() || all.isStopped()) return;
+            if (beginning == null) {
+                failed("what comes before its offset " + start + " is not found in the tier");
+                return;
+            }
+            LOG.info("{} begins behind the tier: went from {} to {}", of, of.endOffset(), beginning.offset());
+            of.isAsked = false;
+            of.following.begunAnew();
+            try {
+                all.assigned().beginAnew(of.partition, beginning);
+            } catch (DiskFault fault) {
+                all.shard().broken(of.partition, fault);
+            }
+        });
+    }
+
+    private void ask(Request request, Consumer<Response> then) {
+        leader.ask(request, new Link.Reply() {
+            @Override
+            public void answered(Response response, int version) {
+                if (of.isCurrent()) then.accept(response);
+            }
+
+            @Override
+            public void unanswered(Silence why) {
+                failed(why.why());
+            }
+        });
+    }
+
+    private void failed(String why) {
+        long nowMs = all.shard().clock().nowMs();
+        of.isAsked = false;
+        of.hindrance.met(of, fetcher.leader(), why, nowMs);
+        of.following.failed(nowMs, all.rules().backoffMsMax());
+        fetcher.wake();
+    }
+}

@@ -1,0 +1,187 @@
+package moldau.broker.tier;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.util.HashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import moldau.base.LogDir;
+import moldau.base.Random;
+import moldau.base.Work;
+import moldau.base.World;
+import moldau.base.fault.DiskFault;
+import moldau.base.settings.Secret;
+import moldau.base.settings.Setting;
+import moldau.base.settings.Settings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.TierStoreSettings;
+import moldau.broker.config.TieringSettings;
+import moldau.broker.partition.Throttle;
+import moldau.log.tier.ChunkSeal;
+import moldau.log.tier.FolderStore;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.SegmentObjects;
+import moldau.log.tier.TierReader;
+import moldau.log.tier.TieredId;
+import moldau.wire.Uuid;
+
+/// What all loops of a broker share of the remote tier: the store, the threads that wait for it, and the limits. The
+/// threads are no others' and each kind has its own, so a slow store holds up no sync, and readers no copy.
+public final class BrokerTier {
+    private static final int RUN_BYTES_MIN = 256 << 10;
+    private static final int RUN_BYTES_MAX = 4 << 20;
+
+    /// So many runs fit into a loop's share of the cache, unless they would be too small or too large then.
+    private static final int RUNS_IN_CACHE = 8;
+
+    final int nodeId;
+    final Random random;
+    final long startedWallMs;
+    final SegmentObjects objects;
+    final TierReader reader;
+    final Work copiers;
+    final Work erasers;
+    final Work readers;
+    final Work followers;
+    final Throttle copyRate;
+    final Throttle fetchRate;
+    final int runBytes;
+    final long loopCacheBytes;
+
+    /// Reads and searches that wait for a thread or have one.
+    final AtomicInteger reads = new AtomicInteger();
+
+    private final ObjectStore store;
+    private volatile Settings settings;
+
+    /// @return null if the node's settings name no tier
+    /// @throws IllegalArgumentException if they name one that cannot be had
+    public static BrokerTier open(World world, NodeSettings node) {
+        TierStoreSettings.Place place = TierStoreSettings.place(node.settings());
+        if (place == TierStoreSettings.Place.NOWHERE) return null;
+        Settings store = TierStoreSettings.store(node.settings());
+        SegmentObjects.Form form = form(world, store);
+        return new BrokerTier(world, node, form, place == TierStoreSettings.Place.BUCKET ? bucket(world, store)
+                : new FolderStore(world.disk(new LogDir(store.get(TierStoreSettings.ROOT)))));
+    }
+
+    private BrokerTier(World world, NodeSettings node, SegmentObjects.Form form, ObjectStore store) {
+        this.nodeId = node.nodeId();
+        this.random = world.random();
+        this.startedWallMs = world.clock().wallMs();
+        this.store = store;
+        this.settings = node.settings();
+        long cacheBytes = settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES);
+        this.loopCacheBytes = cacheBytes / 2 / world.loops().count();
+        this.runBytes = Math.clamp(loopCacheBytes / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
+        this.objects = new SegmentObjects(store, form, cacheBytes / 2);
+        this.reader = new TierReader(objects, runBytes);
+        this.copiers = threads(world, "copy", TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE);
+        this.erasers = threads(world, "delete", TieringSettings.REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE);
+        this.readers = threads(world, "read", TieringSettings.REMOTE_LOG_READER_THREADS);
+        this.followers = threads(world, "follow", TieringSettings.REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE);
+        this.copyRate = new Throttle(world.clock(),
+                settings.get(TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM),
+                settings.get(TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS));
+        this.fetchRate = new Throttle(world.clock(),
+                settings.get(TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM),
+                settings.get(TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS));
+    }
+
+    private Work threads(World world, String purpose, Setting<Integer> count) {
+        return world.workApart("tier-" + purpose, () -> settings.get(count));
+    }
+
+    private static ObjectStore bucket(World world, Settings store) {
+        ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
+                new IllegalArgumentException("the tier is a bucket, and the client for S3 is not installed: its jars"
+                        + " belong in lib/s3"));
+        // Few stores beside Amazon's have a host name for each bucket.
+        boolean isPathStyle = store.isGiven(TierStoreSettings.PATH_STYLE)
+                ? store.get(TierStoreSettings.PATH_STYLE) : store.isGiven(TierStoreSettings.ENDPOINT);
+        return buckets.open(new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
+                store.get(TierStoreSettings.REGION), store.find(TierStoreSettings.ENDPOINT).orElse(null), isPathStyle,
+                store.find(TierStoreSettings.KEY_ID).map(Secret::reveal).orElse(null),
+                store.find(TierStoreSettings.KEY_SECRET).orElse(null),
+                store.find(TierStoreSettings.SESSION_TOKEN).orElse(null),
+                store.find(TierStoreSettings.STORAGE_CLASS).orElse(null), store.get(TierStoreSettings.PART_BYTES),
+                store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS)));
+    }
+
+    private static SegmentObjects.Form form(World world, Settings store) {
+        var keys = new HashMap<String, KeyPair>();
+        for (String pair : store.get(TierStoreSettings.KEY_PAIRS)) {
+            try {
+                keys.put(pair, ChunkSeal.keyPair(pem(world, store, pair, "public"),
+                        pem(world, store, pair, "private")));
+            } catch (GeneralSecurityException | DiskFault | IllegalArgumentException e) {
+                throw new IllegalArgumentException("the files of the tier's key pair '" + pair
+                        + "' are not the two halves of one RSA key of 2048 bits or more: " + e.getMessage(), e);
+            }
+        }
+        return new SegmentObjects.Form(store.get(TierStoreSettings.KEY_PREFIX),
+                store.get(TierStoreSettings.CHUNK_BYTES),
+                store.get(TierStoreSettings.COMPRESSES), store.get(TierStoreSettings.SPARES_COMPRESSED),
+                store.get(TierStoreSettings.ENCRYPTS) ? store.get(TierStoreSettings.KEY_PAIR) : null, keys);
+    }
+
+    private static String pem(World world, Settings store, String pair, String half) {
+        return new String(world.file(store.given().get(TierStoreSettings.keyFile(pair, half))), StandardCharsets.UTF_8);
+    }
+
+    /// The broker's, with the dynamic ones.
+    Settings settings() {
+        return settings;
+    }
+
+    void settings(Settings now) {
+        settings = now;
+        copyRate.limit(now.get(TieringSettings.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND));
+        fetchRate.limit(now.get(TieringSettings.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND));
+    }
+
+    long intervalMs() {
+        return settings.get(TieringSettings.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS);
+    }
+
+    /// How long to wait after so many failures in a row.
+    long backoffMs(int failures) {
+        double ms = Math.min(settings.get(TieringSettings.REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MAX_MS),
+                Math.scalb((double) settings.get(TieringSettings.REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MS),
+                        failures - 1));
+        double jitter = settings.get(TieringSettings.REMOTE_LOG_MANAGER_TASK_RETRY_JITTER);
+        return Math.round(ms * (1 + jitter * (random.below(201) - 100) / 100));
+    }
+
+    /// Takes a place among the [#reads], if there is one.
+    boolean admitsRead() {
+        int max = settings.get(TieringSettings.REMOTE_LOG_READER_THREADS)
+                + settings.get(TieringSettings.REMOTE_LOG_READER_MAX_PENDING_TASKS);
+        if (reads.incrementAndGet() <= max) return true;
+        reads.decrementAndGet();
+        return false;
+    }
+
+    Uuid newSegmentId() {
+        Uuid id = Uuid.random(random.bits(), random.bits());
+        return id.isReserved() ? newSegmentId() : id;
+    }
+
+    /// The partition of an earlier topic whose segments an empty one takes over (`moldau.remote.restore`).
+    ///
+    /// @return null if there is none
+    TieredId forebear(TieredId of) {
+        for (String folder : settings.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {
+            int hyphen = folder.length() - Uuid.ZERO.toString().length() - 1;
+            if (!folder.substring(0, hyphen).equals(of.topic())) continue;
+            Uuid id = Uuid.parse(folder.substring(hyphen + 1));
+            return id.equals(of.topicId()) ? null : new TieredId(of.topic(), id, of.partition());
+        }
+        return null;
+    }
+
+    /// Ends what is under way at the store.
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,173 @@
+package moldau.broker.tier;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.log.AbortedTransaction;
+import moldau.log.Log;
+import moldau.log.tier.RemoteRun;
+import moldau.log.tier.TierMap;
+
+/// The runs that the readers of one loop got from the tier lately, and those on their way. Readers take from here
+/// only; what is missing is fetched on the tier's threads, and one run ahead of a reader who goes on.
+///
+/// Runs on their way count against the room, and one that nobody has read to its end makes way only after a while: so
+/// however many readers there are, memory is bounded and some of them advance.
+final class RunCache {
+    private static final long UNREAD_KEPT_MS = 2_000;
+
+    /// Compaction counts on it that what it replaced is not read for ever.
+    private static final long KEPT_MS = 30_000;
+    private static final long FAILED_PAUSE_MS = 500;
+
+    private final ShardTier all;
+    private final BrokerTier tier;
+    private final Map<TieredPartition, Runs> partitions = new HashMap<>();
+
+    /// The oldest first.
+    private final Set<Held> held = new LinkedHashSet<>();
+    private final Set<TieredPartition> waiting = new LinkedHashSet<>();
+    private long bytes;
+
+    private static final class Runs {
+        final TreeMap<Long, Held> byOffset = new TreeMap<>();
+        final Set<Long> loading = new HashSet<>();
+        long pausedUntilMs = Long.MIN_VALUE;
+    }
+
+    private static final class Held {
+        final Runs of;
+        final RemoteRun run;
+
+        /// From here on, transactions were open when it was read: its list of aborted ones may lack some.
+        final long decidedEnd;
+        final long loadedMs;
+        boolean isRead;
+
+        Held(Runs of, RemoteRun run, long decidedEnd, long loadedMs) {
+            this.of = of;
+            this.run = run;
+            this.decidedEnd = decidedEnd;
+            this.loadedMs = loadedMs;
+        }
+    }
+
+    RunCache(ShardTier all) {
+        this.all = all;
+        this.tier = all.tier;
+    }
+
+    private long nowMs() {
+        return all.shard.clock().nowMs();
+    }
+
+    /// As [Tier#read], of an offset that the partition's map has.
+    RemoteRun read(TieredPartition of, long offset, int bytesMax, boolean wholeFirst, boolean committedOnly) {
+        Runs runs = partitions.computeIfAbsent(of, _ -> new Runs());
+        Held found = at(runs, offset);
+        if (found != null && committedOnly && offset >= found.decidedEnd) {
+            drop(found);
+            found = null;
+        }
+        if (found == null) {
+            if (!load(of, runs, offset, tier.loopCacheBytes)) wakeLater(of);
+            return null;
+        }
+        long upTo = committedOnly ? found.decidedEnd : of.partition.visibleEnd(false);
+        RemoteRun part = found.run.part(offset, bytesMax, wholeFirst, upTo);
+        found.isRead |= part != null && part.to() == found.run.to();
+        long next = found.run.to();
+        if (of.partition.isRemote(next) && at(runs, next) == null && of.map().at(next) != null) {
+            load(of, runs, next, tier.loopCacheBytes / 2);
+        }
+        return part;
+    }
+
+    private static Held at(Runs runs, long offset) {
+        Map.Entry<Long, Held> floor = runs.byOffset.floorEntry(offset);
+        return floor == null || floor.getValue().run.to() <= offset ? null : floor.getValue();
+    }
+
+    /// @param room the cache may be so full with it
+    /// @return whether it is on its way
+    private boolean load(TieredPartition of, Runs runs, long offset, long room) {
+        if (runs.loading.contains(offset)) return true;
+        if (nowMs() < runs.pausedUntilMs || tier.fetchRate.isExceeded() || !makeRoom(room)) return false;
+        TierMap map = of.map();
+        Log log = of.partition.log();
+        long decidedEnd = log.lastStableOffset();
+        List<AbortedTransaction> aborts = log.abortedTransactions(offset, map.at(offset).to());
+        if (!tier.admitsRead()) return false;
+        runs.loading.add(offset);
+        bytes += tier.runBytes;
+        all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
+        var run = new RemoteRun[1];
+        tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, aborts), all.shard.loop(), failure -> {
+            tier.reads.decrementAndGet();
+            runs.loading.remove(offset);
+            bytes -= tier.runBytes;
+            if (failure != null) failed(of, runs, failure);
+            else arrived(of, new Held(runs, run[0], decidedEnd, nowMs()));
+            of.partition.news();
+        });
+        return true;
+    }
+
+    private void failed(TieredPartition of, Runs runs, RuntimeException why) {
+        runs.pausedUntilMs = nowMs() + FAILED_PAUSE_MS;
+        all.meters.count(TierMeters.FETCH_ERRORS, of.id.topic(), 1);
+        all.steps.warn("read from", of.id, why);
+    }
+
+    private void arrived(TieredPartition of, Held one) {
+        tier.fetchRate.record(one.run.batches().remaining());
+        all.meters.count(TierMeters.FETCHED_BYTES, of.id.topic(), one.run.batches().remaining());
+        if (partitions.get(of) != one.of) return;
+        Held before = one.of.byOffset.get(one.run.from());
+        if (before != null) drop(before);
+        one.of.byOffset.put(one.run.from(), one);
+        held.add(one);
+        bytes += size(one);
+    }
+
+    /// A run keeps the whole of the buffer that it was read into.
+    private static int size(Held one) {
+        return one.run.batches().array().length;
+    }
+
+    private boolean makeRoom(long room) {
+        for (Held each : bytes + tier.runBytes > room ? List.copyOf(held) : List.<Held>of()) {
+            boolean mayGo = each.isRead || nowMs() - each.loadedMs > UNREAD_KEPT_MS;
+            if (mayGo && bytes + tier.runBytes > room) drop(each);
+        }
+        return bytes == 0 || bytes + tier.runBytes <= room;
+    }
+
+    private void drop(Held one) {
+        held.remove(one);
+        one.of.byOffset.remove(one.run.from());
+        bytes -= size(one);
+    }
+
+    /// Its log may be of another history now.
+    void forget(TieredPartition of) {
+        Runs runs = partitions.remove(of);
+        if (runs != null) List.copyOf(runs.byOffset.values()).forEach(this::drop);
+    }
+
+    /// Its readers are to ask again at the next tick.
+    void wakeLater(TieredPartition of) {
+        waiting.add(of);
+    }
+
+    void tick() {
+        while (!held.isEmpty() && nowMs() - held.iterator().next().loadedMs > KEPT_MS) drop(held.iterator().next());
+        List<TieredPartition> woken = List.copyOf(waiting);
+        waiting.clear();
+        for (TieredPartition each : woken) each.partition.news();
+    }
+}

@@ -1,0 +1,136 @@
+package moldau.broker.tier;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import moldau.base.fault.DiskFault;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.broker.config.Configs;
+import moldau.broker.config.TieringSettings;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.Brokers;
+import moldau.broker.logging.Seldom;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
+import moldau.broker.partition.Tier;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.log.Tiering;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.TopicImage;
+
+/// All that one loop does about the remote tier. There is none on a broker without one.
+public final class ShardTier implements Component {
+    private static final long TICK_MS = 100;
+    private static final Metric QUEUE = Metric.gauge("org.apache.kafka.storage.internals.log",
+            "RemoteStorageThreadPool", "RemoteLogReaderTaskQueueSize", "Reads from the tier that wait for a thread");
+
+    final Shard shard;
+    final BrokerTier tier;
+    final AssignedPartitions assigned;
+    final CatalogTopic topic;
+    final TierMeters meters = new TierMeters();
+    final TierSteps steps;
+    final RunCache runs;
+    final Seldom troubles;
+
+    /// One compaction at a time, as each has a table of keys.
+    boolean isCompacting;
+
+    private final Configs configs;
+    private final DeletedTopics deleted = new DeletedTopics(this);
+    private final Map<Partition, TieredPartition> partitions = new LinkedHashMap<>();
+    private boolean isStopped;
+
+    /// @param brokers makes connections to other brokers for a purpose
+    public ShardTier(
+            Shard shard, Shards shards, BrokerTier tier, AssignedPartitions assigned, Configs configs,
+            Function<String, Brokers> brokers, ControllerChannel controller) {
+        this.shard = shard;
+        this.tier = tier;
+        this.assigned = assigned;
+        this.configs = configs;
+        this.topic = new CatalogTopic(shard, tier,
+                new CatalogTopic.Ways(brokers.apply("tier-reader"), brokers.apply("tier-writer"), controller),
+                of -> shards.of(of.topicId(), of.partition()) == shard);
+        this.steps = new TierSteps(shard, tier, topic, meters);
+        this.runs = new RunCache(this);
+        this.troubles = new Seldom(shard.clock());
+    }
+
+    /// The tier of a partition of this shard.
+    public Tier of(Partition partition) {
+        TieredPartition known = partitions.get(partition);
+        if (known != null) return known;
+        Tiering tiering = partition.log().settings().tiering();
+        if (!tiering.isOn() && !tiering.deletesWhenOff()) return Tier.NONE;
+        return partitions.computeIfAbsent(partition, _ -> new TieredPartition(partition, this));
+    }
+
+    @Override
+    public void start() {
+        tick();
+    }
+
+    private void tick() {
+        if (isStopped) return;
+        shard.loop().at(shard.clock().nowNanos() + Math.min(TICK_MS, tier.intervalMs()) * 1_000_000, this::tick);
+        for (TieredPartition each : List.copyOf(partitions.values())) {
+            try {
+                if (each.isOver()) runs.forget(partitions.remove(each.partition));
+                else each.tick();
+            } catch (DiskFault fault) {
+                shard.broken(each.partition, fault);
+            }
+        }
+        deleted.tick();
+        runs.tick();
+        topic.tick();
+    }
+
+    private void changed(Partition partition) {
+        if (of(partition) instanceof TieredPartition tiered) tiered.changed();
+    }
+
+    @Override
+    public void leads(Partition partition) {
+        changed(partition);
+    }
+
+    @Override
+    public void follows(Partition partition) {
+        changed(partition);
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        tier.settings(configs.layers(shard.image()).effective());
+        for (TopicImage each : delta.deletedTopics()) deleted.went(each.id());
+        if (!delta.configs().isEmpty()) shard.partitions().forEach(this::changed);
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+
+    boolean isStopped() {
+        return isStopped;
+    }
+
+    /// @return tells the figures of this moment, on any thread
+    public Consumer<Readings> figures() {
+        var holdings = new ArrayList<TierMeters.Holdings>();
+        for (TieredPartition each : partitions.values()) {
+            if (each.holdings() instanceof TierMeters.Holdings known) holdings.add(known);
+        }
+        Consumer<Readings> counted = meters.figures(holdings, name -> shard.image().topic(name) != null);
+        int queued = tier.reads.get() - tier.settings().get(TieringSettings.REMOTE_LOG_READER_THREADS);
+        return shard.loop().index() > 0 ? counted : counted.andThen(to -> to.value(QUEUE, Math.max(0, queued)));
+    }
+}

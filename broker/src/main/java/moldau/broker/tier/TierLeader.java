@@ -1,0 +1,228 @@
+package moldau.broker.tier;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import moldau.base.fault.DiskFault;
+import moldau.broker.config.BrokerLogSettings;
+import moldau.broker.partition.Partition;
+import moldau.broker.upkeep.CleanerSlots;
+import moldau.log.AbortedTransaction;
+import moldau.log.Cleaning;
+import moldau.log.ClosedSegment;
+import moldau.log.Log;
+import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.SegmentNotes;
+import moldau.log.tier.SegmentObjects;
+import moldau.log.tier.TierCatalog;
+import moldau.log.tier.TierCompaction;
+import moldau.log.tier.TierExpiry;
+import moldau.log.tier.TierMap;
+import moldau.wire.Uuid;
+
+/// What the leader of one partition does to its tier, in one leader epoch. One step at a time, the next as soon as one
+/// went well:
+///
+/// ```text
+///   survey, once ──► raise the start ──► delete what nobody needs ──► copy the next segment
+///                                                                 └─► compact, beside the others
+/// ```
+final class TierLeader {
+    /// Failed copies of one segment whose objects could not be deleted. Beyond it the store is taken to be away, and
+    /// the catalog is spared further attempts.
+    private static final int LEFTOVERS_MAX = 3;
+    private static final long THROTTLED_MS = 200;
+
+    private final TieredPartition tiered;
+    private final Partition partition;
+    private final ShardTier all;
+    private final int epoch;
+    private final Set<Uuid> underWay = new HashSet<>();
+
+    /// The catalog that was compared with the store; null before.
+    private TierCatalog surveyed;
+    private boolean isBusy;
+    private long nextMs;
+    private int failures;
+    private long compactsFromMs;
+
+    TierLeader(TieredPartition tiered, ShardTier all) {
+        this.tiered = tiered;
+        this.partition = tiered.partition;
+        this.all = all;
+        this.epoch = partition.knownEpoch();
+        this.nextMs = nowMs();
+        this.compactsFromMs = nextMs;
+    }
+
+    private long nowMs() {
+        return all.shard.clock().nowMs();
+    }
+
+    /// Whether the metadata still says that we lead, in this epoch.
+    boolean isCurrent() {
+        return !partition.isGone() && !all.isStopped() && partition.knownEpoch() == epoch && tiered.isAppointed();
+    }
+
+    /// Whether offsets that the catalog lacks are known not to be in the store either.
+    boolean hasSurveyed() {
+        return surveyed != null && surveyed == tiered.catalog();
+    }
+
+    void hurry() {
+        nextMs = nowMs();
+    }
+
+    void tick() {
+        if (isBusy || nowMs() < nextMs || !isCurrent() || tiered.catalog() == null) return;
+        isBusy = true;
+        try {
+            if (!hasSurveyed()) survey();
+            else if (!partition.isLeader()) lead();
+            else step();
+        } catch (DiskFault fault) {
+            all.shard.broken(partition, fault);
+            ended(false);
+        }
+    }
+
+    private void rest(long ms) {
+        isBusy = false;
+        nextMs = nowMs() + ms;
+    }
+
+    private void ended(boolean isWell) {
+        failures = isWell ? 0 : failures + 1;
+        rest(isWell ? 0 : all.tier.backoffMs(failures));
+        if (isWell) all.shard.loop().insist(this::tick);
+    }
+
+    private void survey() {
+        TierCatalog catalog = tiered.catalog();
+        new TierSurvey(tiered, all, this::isCurrent).run(isWell -> {
+            if (isWell) surveyed = catalog;
+            ended(isWell);
+        });
+    }
+
+    private void lead() {
+        all.assigned.reconsider(partition);
+        rest(0);
+    }
+
+    private void step() {
+        Log log = partition.log();
+        boolean isOn = log.settings().tiering().isOn();
+        TierMap map = tiered.freeDisk();
+        long start = Math.min(log.highWatermark(), isOn ? start(log, map) : log.startOffset());
+        if (start > log.tier().deletedBefore()) partition.raiseStart(start);
+        Collection<RemoteSegment> segments = tiered.catalog().segments(tiered.id);
+        List<RemoteSegment> needless = !isOn ? segments.stream().limit(TierExpiry.SEGMENTS_MAX).toList()
+                : TierExpiry.needless(segments, map, log.earliestOffset(), underWay);
+        if (needless.isEmpty()) {
+            if (!copy()) idle();
+            return;
+        }
+        // A store that refuses deletions only must not fill the disk.
+        all.steps.delete(needless, isWell -> {
+            if (isWell || !isCurrent() || !hasSurveyed() || !copyOrBreak()) ended(isWell);
+        });
+    }
+
+    private long start(Log log, TierMap map) {
+        long held = Math.min(log.startOffset(), map.firstFrom(log.earliestOffset(), log.startOffset()));
+        return TierExpiry.start(map, held, log.settings(), log.tier().uncopied(true).bytes(), all.shard.wallMs());
+    }
+
+    private boolean copyOrBreak() {
+        try {
+            return copy();
+        } catch (DiskFault fault) {
+            all.shard.broken(partition, fault);
+            return false;
+        }
+    }
+
+    /// @return false if nothing is to be copied now
+    private boolean copy() {
+        Log log = partition.log();
+        if (!log.settings().tiering().movesOut() || all.tier.copyRate.isExceeded()) return false;
+        ClosedSegment next = log.tier().nextToCopy(all.shard.wallMs());
+        if (next == null || leftovers(next.outline().start()) >= LEFTOVERS_MAX) return false;
+        SegmentObjects.Content content = each -> {
+            next.read(each);
+            return new SegmentObjects.Beside(next.producers(), next.outline().history(), next.aborted());
+        };
+        write(next.outline(), SegmentNotes.NONE,
+                new TierSteps.Source(content, () -> next.isOf(partition.log()), this::unreadable), this::ended);
+        return true;
+    }
+
+    private long leftovers(long start) {
+        return tiered.catalog().segments(tiered.id).stream()
+                .filter(each -> each.start() == start && each.state() != RemoteSegment.State.COPIED).count();
+    }
+
+    private void unreadable(DiskFault fault) {
+        if (fault.kind() != DiskFault.Kind.MISSING && !partition.isGone()) all.shard.broken(partition, fault);
+    }
+
+    private void write(
+            ClosedSegment.Outline outline, SegmentNotes notes, TierSteps.Source source, Consumer<Boolean> done) {
+        var segment = RemoteSegment.begin(
+                tiered.id, all.tier.newSegmentId(), outline, notes, all.tier.nodeId, all.shard.wallMs());
+        underWay.add(segment.id());
+        all.steps.copy(segment, source, isWell -> {
+            underWay.remove(segment.id());
+            done.accept(isWell);
+        });
+    }
+
+    private void idle() {
+        compact();
+        failures = 0;
+        rest(all.tier.copyRate.isExceeded() ? THROTTLED_MS : all.tier.intervalMs());
+    }
+
+    /// Only what has left the disk: there a reader could still meet a value whose tombstone is aging in the tier.
+    private void compact() {
+        Log log = partition.log();
+        boolean may = log.settings().compacts() && log.settings().tiering().isOn() && nowMs() >= compactsFromMs
+                && all.tier.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE) && !all.isCompacting;
+        long wallMs = all.shard.wallMs();
+        TierCompaction compaction = !may ? null : TierCompaction.ifDue(all.tier.reader, tiered.map(),
+                log.earliestOffset(), Math.min(log.startOffset(), log.lastStableOffset()), log.settings(), wallMs);
+        if (compaction == null) return;
+        Cleaning.Limits limits = CleanerSlots.Rules.of(all.tier.settings()).limits();
+        List<AbortedTransaction> aborts = log.abortedTransactions(log.earliestOffset(), compaction.end());
+        NavigableMap<Long, Integer> history = log.tier().history();
+        var groups = new ArrayDeque<TierCompaction.Group>();
+        all.isCompacting = true;
+        all.tier.copiers.run(null, () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)),
+                all.shard.loop(), failure -> {
+                    if (failure != null) all.steps.warn("compact", tiered.id, failure);
+                    rewrite(compaction, groups, failure == null);
+                });
+    }
+
+    private void rewrite(TierCompaction compaction, ArrayDeque<TierCompaction.Group> groups, boolean isWell) {
+        BooleanSupplier stands = () -> isCurrent() && partition.log().settings().compacts();
+        if (isWell && !groups.isEmpty() && stands.getAsBoolean()) {
+            TierCompaction.Group next = groups.poll();
+            write(next.outline(), SegmentNotes.COMPACTED,
+                    new TierSteps.Source(compaction.content(next), stands, this::unreadable),
+                    isWritten -> rewrite(compaction, groups, isWritten));
+            return;
+        }
+        compaction.close();
+        all.isCompacting = false;
+        // Each attempt reads the whole tier, so one that fails is not repeated soon.
+        if (isWell) hurry();
+        else compactsFromMs = nowMs() + 20 * all.tier.intervalMs();
+    }
+}

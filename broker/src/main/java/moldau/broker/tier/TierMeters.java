@@ -1,0 +1,87 @@
+package moldau.broker.tier;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.log.LogTier;
+
+/// What one loop counts of the tier, for each topic and for all, under Apache Kafka's names. On that loop.
+final class TierMeters {
+    static final Metric COPIES = meter("RemoteCopyRequestsPerSec", "Segments whose copy to the tier was tried");
+    static final Metric COPY_ERRORS = meter("RemoteCopyErrorsPerSec", "Copies to the tier that failed");
+    static final Metric COPIED_BYTES = meter("RemoteCopyBytesPerSec", "Bytes of segments copied to the tier");
+    static final Metric FETCHES = meter("RemoteFetchRequestsPerSec", "Reads from the tier");
+    static final Metric FETCH_ERRORS = meter("RemoteFetchErrorsPerSec", "Reads from the tier that failed");
+    static final Metric FETCHED_BYTES = meter("RemoteFetchBytesPerSec", "Bytes of batches read from the tier");
+    static final Metric DELETIONS = meter("RemoteDeleteRequestsPerSec", "Remote segments whose deletion was tried");
+    static final Metric DELETE_ERRORS = meter("RemoteDeleteErrorsPerSec", "Deletions from the tier that failed");
+    static final Metric BEGINNINGS = meter("BuildRemoteLogAuxStateRequestsPerSec", "Replicas begun from the tier");
+    static final Metric BEGINNING_ERRORS =
+            meter("BuildRemoteLogAuxStateErrorsPerSec", "Replicas that could not be begun from the tier");
+
+    private static final List<Metric> METERS = List.of(COPIES, COPY_ERRORS, COPIED_BYTES, FETCHES, FETCH_ERRORS,
+            FETCHED_BYTES, DELETIONS, DELETE_ERRORS, BEGINNINGS, BEGINNING_ERRORS);
+    private static final Metric BYTES = gauge("RemoteLogSizeBytes", "Bytes in the tier; told by leaders");
+    private static final Metric SEGMENTS = gauge("RemoteLogMetadataCount", "Segments that the tier's catalog knows");
+    private static final Metric COPY_LAG = gauge("RemoteCopyLagBytes", "Bytes of closed segments not yet in the tier");
+    private static final Metric COPY_LAG_SEGMENTS = gauge("RemoteCopyLagSegments",
+            "Closed segments not yet in the tier");
+    private static final Metric DELETE_LAG = gauge("RemoteDeleteLagBytes", "Bytes that wait to go from the tier");
+    private static final Metric DELETE_LAG_SEGMENTS =
+            gauge("RemoteDeleteLagSegments", "Segments that wait to go from the tier");
+
+    private final long[] ofAll = new long[METERS.size()];
+    private final Map<String, long[]> ofTopics = new HashMap<>();
+
+    /// What one partition that is led here has in the tier, and what waits.
+    record Holdings(String topic, long bytes, int segments, LogTier.Backlog toCopy, LogTier.Backlog toDelete) {
+        private void tell(Readings to, String... tags) {
+            to.value(BYTES, bytes, tags);
+            to.value(SEGMENTS, segments, tags);
+            to.value(COPY_LAG, toCopy.bytes(), tags);
+            to.value(COPY_LAG_SEGMENTS, toCopy.segments(), tags);
+            to.value(DELETE_LAG, toDelete.bytes(), tags);
+            to.value(DELETE_LAG_SEGMENTS, toDelete.segments(), tags);
+        }
+    }
+
+    private static Metric meter(String name, String help) {
+        return Metric.meter("kafka.server", "BrokerTopicMetrics", name, help);
+    }
+
+    private static Metric gauge(String name, String help) {
+        return Metric.gauge("kafka.server", "BrokerTopicMetrics", name, help);
+    }
+
+    void count(Metric meter, String topic, long more) {
+        int at = METERS.indexOf(meter);
+        ofAll[at] += more;
+        ofTopics.computeIfAbsent(topic, _ -> new long[METERS.size()])[at] += more;
+    }
+
+    /// @param lives says which topics are still there; the others are forgotten
+    /// @return tells the figures of this moment, on any thread
+    Consumer<Readings> figures(List<Holdings> holdings, Predicate<String> lives) {
+        ofTopics.keySet().removeIf(lives.negate());
+        long[] totals = ofAll.clone();
+        var topics = new TreeMap<String, long[]>();
+        ofTopics.forEach((topic, counts) -> topics.put(topic, counts.clone()));
+        return to -> {
+            tell(to, totals);
+            topics.forEach((topic, counts) -> tell(to, counts, "topic", topic));
+            for (Holdings each : holdings) {
+                each.tell(to);
+                each.tell(to, "topic", each.topic);
+            }
+        };
+    }
+
+    private static void tell(Readings to, long[] counts, String... tags) {
+        for (int i = 0; i < counts.length; i++) to.count(METERS.get(i), counts[i], tags);
+    }
+}

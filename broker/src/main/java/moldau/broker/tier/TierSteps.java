@@ -1,0 +1,138 @@
+package moldau.broker.tier;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import moldau.base.Printable;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
+import moldau.broker.logging.Seldom;
+import moldau.broker.partition.Shard;
+import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.RemoteSegment.State;
+import moldau.log.tier.SegmentObjects;
+import moldau.log.tier.StoreFault;
+import moldau.log.tier.TierCatalog;
+import moldau.log.tier.TieredId;
+import moldau.wire.record.RemoteRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The two ways in which the tier changes. Each says in the catalog what it is about to do, does it, and says that it
+/// is done; so whoever comes after a crash finds what is left. On one loop.
+final class TierSteps {
+    private static final Logger LOG = LoggerFactory.getLogger(TierSteps.class);
+
+    private final Shard shard;
+    private final BrokerTier tier;
+    private final CatalogTopic topic;
+    private final TierMeters meters;
+    private final Seldom troubles;
+
+    TierSteps(Shard shard, BrokerTier tier, CatalogTopic topic, TierMeters meters) {
+        this.shard = shard;
+        this.tier = tier;
+        this.topic = topic;
+        this.meters = meters;
+        this.troubles = new Seldom(shard.clock());
+    }
+
+    /// @param stands whether what was read is still what the log has
+    /// @param unreadable hears what the local disk said
+    record Source(SegmentObjects.Content content, BooleanSupplier stands, Consumer<DiskFault> unreadable) {}
+
+    /// @param done hears whether the segment is copied and the catalog knows; else what is left is given up later
+    void copy(RemoteSegment segment, Source source, Consumer<Boolean> done) {
+        topic.write(segment.of(), List.of(segment.started()), isSaid -> {
+            if (isSaid) upload(segment, source, done);
+            else done.accept(false);
+        });
+    }
+
+    private void upload(RemoteSegment segment, Source source, Consumer<Boolean> done) {
+        String name = segment.of().topic();
+        meters.count(TierMeters.COPIES, name, 1);
+        tier.copyRate.record(segment.bytes());
+        tier.copiers.run(null, () -> tier.objects.write(segment, source.content), shard.loop(), failure -> {
+            if (failure != null) {
+                meters.count(TierMeters.COPY_ERRORS, name, 1);
+                if (failure instanceof DiskFault fault) source.unreadable.accept(fault);
+                else warn("copy to", segment.of(), failure);
+            }
+            if (failure != null || !source.stands.getAsBoolean() || state(segment) != State.COPYING) {
+                notCopied(segment, done);
+                return;
+            }
+            topic.write(segment.of(), List.of(says(segment, State.COPIED)), isSaid -> {
+                if (!isSaid) {
+                    done.accept(false);
+                } else if (state(segment) == State.COPIED) {
+                    meters.count(TierMeters.COPIED_BYTES, name, segment.bytes());
+                    done.accept(true);
+                } else {
+                    notCopied(segment, done);
+                }
+            });
+        });
+    }
+
+    /// Another broker may have given it up, and deleted its objects before we wrote them: nobody else would come by.
+    private void notCopied(RemoteSegment segment, Consumer<Boolean> done) {
+        boolean isGivenUp = state(segment) == State.DELETING || state(segment) == State.DELETED;
+        if (isGivenUp) tier.erasers.run(null, () -> tier.objects.delete(segment), shard.loop(),
+                _ -> done.accept(false));
+        else done.accept(false);
+    }
+
+    /// @param all of one partition
+    /// @param done hears whether it went well
+    void delete(List<RemoteSegment> all, Consumer<Boolean> done) {
+        List<RemoteRecord> said = all.stream().filter(each -> each.state() != State.DELETING)
+                .map(each -> says(each, State.DELETING)).toList();
+        if (said.isEmpty()) erase(all, done);
+        else topic.write(all.getFirst().of(), said, isSaid -> {
+            if (isSaid) erase(all, done);
+            else done.accept(false);
+        });
+    }
+
+    private void erase(List<RemoteSegment> wanted, Consumer<Boolean> done) {
+        TieredId of = wanted.getFirst().of();
+        // One that was given up may have been finished just before.
+        List<RemoteSegment> all = wanted.stream().filter(each -> state(each) == State.DELETING).toList();
+        if (all.isEmpty()) {
+            shard.loop().insist(() -> done.accept(true));
+            return;
+        }
+        meters.count(TierMeters.DELETIONS, of.topic(), all.size());
+        tier.erasers.run(null, () -> all.forEach(tier.objects::delete), shard.loop(), failure -> {
+            if (failure == null) {
+                topic.write(of, all.stream().map(each -> says(each, State.DELETED)).toList(), done);
+                return;
+            }
+            meters.count(TierMeters.DELETE_ERRORS, of.topic(), 1);
+            warn("delete from", of, failure);
+            done.accept(false);
+        });
+    }
+
+    RemoteRecord says(RemoteSegment segment, State next) {
+        return segment.becomes(next, tier.nodeId, shard.wallMs());
+    }
+
+    /// @return null while the catalog is being read anew
+    private State state(RemoteSegment segment) {
+        TierCatalog catalog = topic.catalog(segment.of());
+        if (catalog == null) return null;
+        RemoteSegment known = catalog.segment(segment.of(), segment.id());
+        return known == null ? State.DELETED : known.state();
+    }
+
+    /// @param doing as in "cannot `read from` the tier"
+    void warn(String doing, TieredId of, RuntimeException why) {
+        if (!troubles.isDue(doing)) return;
+        boolean isExpected = why instanceof StoreFault || why instanceof Malformed;
+        LOG.warn("Cannot {} the tier ({}) for {}, and will try again: {}", doing, tier.objects, of,
+                Printable.of(String.valueOf(why.getMessage())), isExpected ? null : why);
+    }
+}

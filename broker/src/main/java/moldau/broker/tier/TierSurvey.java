@@ -1,0 +1,114 @@
+package moldau.broker.tier;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import moldau.base.fault.DiskFault;
+import moldau.broker.partition.Partition;
+import moldau.log.Log;
+import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.TieredId;
+import moldau.wire.Uuid;
+import moldau.wire.record.RemoteRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What a leader does first if its disk or the catalog may have lost something: it looks into the store itself, and
+/// tells the catalog of the whole segments that are there. If its log is empty, it begins it behind them.
+final class TierSurvey {
+    private static final Logger LOG = LoggerFactory.getLogger(TierSurvey.class);
+
+    /// Segments in one write to the catalog.
+    private static final int SEGMENTS_MAX = 200;
+
+    private final TieredPartition tiered;
+    private final ShardTier all;
+    private final BooleanSupplier isCurrent;
+
+    TierSurvey(TieredPartition tiered, ShardTier all, BooleanSupplier isCurrent) {
+        this.tiered = tiered;
+        this.all = all;
+        this.isCurrent = isCurrent;
+    }
+
+    /// @param done hears whether it went well
+    void run(Consumer<Boolean> done) {
+        Log log = tiered.partition.log();
+        boolean isEmpty = !tiered.partition.isLeader();
+        if (!isEmpty && tiered.map().reach(log.earliestOffset()) >= log.startOffset()) {
+            done.accept(true);
+            return;
+        }
+        var known = new HashSet<Uuid>();
+        for (RemoteSegment each : tiered.catalog().segments(tiered.id)) {
+            if (each.state() != RemoteSegment.State.COPYING) known.add(each.id());
+        }
+        TieredId forebear = forebear();
+        var found = new ArrayList<RemoteSegment>();
+        all.tier.followers.run(null, () -> {
+            if (forebear != null) {
+                all.tier.objects.find(forebear, known::contains).forEach(each -> found.add(each.adoptedBy(tiered.id)));
+            }
+            found.addAll(all.tier.objects.find(tiered.id, known::contains));
+        }, all.shard.loop(), failure -> {
+            if (failure != null) all.steps.warn("look into", tiered.id, failure);
+            if (failure != null) done.accept(false);
+            else tell(found, 0, isTold -> {
+                if (isTold && isEmpty) begin(done);
+                else done.accept(isTold);
+            });
+        });
+    }
+
+    /// Only for a log that is empty, or that begins behind a gap. One with records of its own from 0 on takes nothing
+    /// over, and no topic takes the segments of one that lives.
+    private TieredId forebear() {
+        TieredId named = all.tier.forebear(tiered.id);
+        return named == null || all.shard.image().topic(named.topicId()) != null ? null : named;
+    }
+
+    private void tell(List<RemoteSegment> found, int from, Consumer<Boolean> done) {
+        if (from >= found.size() || !isCurrent.getAsBoolean()) {
+            if (from > 0) LOG.info("Found {} segments of {} in the tier that were not in its catalog", found.size(),
+                    tiered.id);
+            done.accept(isCurrent.getAsBoolean() && tiered.catalog() != null);
+            return;
+        }
+        var records = new ArrayList<RemoteRecord>();
+        for (RemoteSegment each : found.subList(from, Math.min(found.size(), from + SEGMENTS_MAX))) {
+            records.add(each.started());
+            records.add(all.steps.says(each, RemoteSegment.State.COPIED));
+        }
+        all.topic.write(tiered.id, records, isSaid -> {
+            if (isSaid) tell(found, from + SEGMENTS_MAX, done);
+            else done.accept(false);
+        });
+    }
+
+    /// The newest history that the tier has is that of the segment with the latest epoch.
+    private void begin(Consumer<Boolean> done) {
+        RemoteSegment last = tiered.catalog().segments(tiered.id).stream()
+                .filter(each -> each.state() == RemoteSegment.State.COPIED)
+                .max(Comparator.<RemoteSegment>comparingInt(each -> each.epochAt(each.end()))
+                        .thenComparingLong(RemoteSegment::end)).orElse(null);
+        Partition partition = tiered.partition;
+        if (last == null || partition.log().endOffset() > 0) {
+            done.accept(true);
+            return;
+        }
+        tiered.behind(last, beginning -> {
+            boolean isWell = beginning != null && isCurrent.getAsBoolean();
+            try {
+                if (isWell) all.assigned.beginAnew(partition, beginning);
+            } catch (DiskFault fault) {
+                all.shard.broken(partition, fault);
+                isWell = false;
+            }
+            if (isWell) LOG.warn("{} was empty on this disk, and goes on behind the tier at {}", partition, last.end());
+            done.accept(isWell);
+        });
+    }
+}

@@ -1,0 +1,219 @@
+package moldau.broker.tier;
+
+import java.util.List;
+import java.util.function.Consumer;
+import moldau.base.Loop;
+import moldau.broker.config.TieringSettings;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Tier;
+import moldau.log.Found;
+import moldau.log.Log;
+import moldau.log.LogTier;
+import moldau.log.Tiering;
+import moldau.log.tier.RemoteRun;
+import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.TierCatalog;
+import moldau.log.tier.TierMap;
+import moldau.log.tier.TierReader;
+import moldau.log.tier.TieredId;
+import moldau.state.cluster.PartitionImage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One replica of a tiered topic and its tier. Leader and followers alike learn from the catalog what is copied, free
+/// their disks by it, and serve readers from it.
+final class TieredPartition implements Tier {
+    private static final Logger LOG = LoggerFactory.getLogger(TieredPartition.class);
+
+    final Partition partition;
+    final TieredId id;
+    private final ShardTier all;
+
+    /// Null while we are not appointed to lead.
+    private TierLeader leader;
+
+    /// Leadership was put off by [#mayLead].
+    private boolean isHeldBack;
+    private long freesAtMs;
+
+    // The map, and what it was made of.
+    private TierMap map;
+    private TierCatalog mappedCatalog;
+    private long mappedVersion;
+    private Log mappedLog;
+    private int mappedHistory;
+
+    TieredPartition(Partition partition, ShardTier all) {
+        this.partition = partition;
+        this.id = new TieredId(partition.name().topic(), partition.topicId(), partition.name().partition());
+        this.all = all;
+        this.freesAtMs = all.shard.clock().nowMs();
+    }
+
+    /// @return null while it is being read
+    TierCatalog catalog() {
+        return all.topic.catalog(id);
+    }
+
+    /// @return null while the catalog is being read
+    TierMap map() {
+        TierCatalog catalog = catalog();
+        if (catalog == null) return null;
+        Log log = partition.log();
+        boolean stands = catalog == mappedCatalog && catalog.version(id) == mappedVersion && log == mappedLog
+                && log.tier().historyVersion() == mappedHistory;
+        if (stands) return map;
+        mappedCatalog = catalog;
+        mappedVersion = catalog.version(id);
+        mappedLog = log;
+        mappedHistory = log.tier().historyVersion();
+        return map = new TierMap(catalog.segments(id), log.tier().history());
+    }
+
+    /// Whether the metadata makes this broker the leader, which it may not have become yet.
+    boolean isAppointed() {
+        PartitionImage image = all.shard.image().partition(id.topicId(), id.partition());
+        return partition.isLeader() || isHeldBack && image != null && image.leader() == all.tier.nodeId
+                && image.leaderEpoch() == partition.knownEpoch();
+    }
+
+    /// An empty log may be one that a disk has lost. If it took records from offset 0 on, the tier's would be hidden.
+    @Override
+    public boolean mayLead(int epoch) {
+        Log log = partition.log();
+        boolean isDoubtful = log.endOffset() == 0 && log.settings().tiering().isOn()
+                && (epoch > 0 || all.tier.forebear(id) != null);
+        boolean isCleared = leader != null && leader.isCurrent() && partition.knownEpoch() == epoch
+                && leader.hasSurveyed();
+        isHeldBack = isDoubtful && !isCleared;
+        return !isHeldBack;
+    }
+
+    /// Its role or its settings are others.
+    void changed() {
+        all.runs.forget(this);
+        if (leader != null) leader.hurry();
+    }
+
+    void tick() {
+        if (leader != null && !leader.isCurrent()) leader = null;
+        if (leader == null && isAppointed()) leader = new TierLeader(this, all);
+        if (catalog() == null) return;
+        if (leader != null) leader.tick();
+        long nowMs = all.shard.clock().nowMs();
+        if (nowMs < freesAtMs || partition.isGone()) return;
+        freesAtMs = nowMs + all.tier.intervalMs();
+        freeDisk();
+    }
+
+    /// Tells the log how far it is copied, and lets it drop what it need not keep of that. With a catalog only.
+    TierMap freeDisk() {
+        Log log = partition.log();
+        log.tier().copiedEnd(map().reach(log.startOffset()));
+        if (log.settings().tiering().movesOut()) all.assigned.later(log.removeOld(all.shard.wallMs()));
+        return map();
+    }
+
+    /// Whether it is not tiered, and nothing of it is left in the tier.
+    boolean isOver() {
+        Tiering tiering = partition.log().settings().tiering();
+        return partition.isGone() || !tiering.isOn() && !tiering.deletesWhenOff()
+                && (catalog() == null || catalog().segments(id).isEmpty());
+    }
+
+    @Override
+    public RemoteRun read(long offset, int bytesMax, boolean wholeFirst, boolean committedOnly) {
+        assert partition.isRemote(offset) : partition + " at " + offset;
+        TierMap now = map();
+        if (now != null && now.at(offset) != null) {
+            return all.runs.read(this, offset, bytesMax, wholeFirst, committedOnly);
+        }
+        if (now == null || leader == null || !leader.hasSurveyed()) {
+            all.runs.wakeLater(this);
+            return null;
+        }
+        Log log = partition.log();
+        long next = Math.min(log.startOffset(), now.firstFrom(offset, log.startOffset()));
+        if (all.troubles.isDue("gap " + id)) {
+            LOG.error("Offsets {} to {} of {} are neither on this disk nor in the tier: readers pass over them",
+                    offset, next - 1, id);
+        }
+        return RemoteRun.gap(offset, next, log.epochAt(offset)).part(offset, bytesMax, wholeFirst, next);
+    }
+
+    @Override
+    public void search(long timestampMs, Consumer<Found> found) {
+        TierMap now = map();
+        long from = partition.log().earliestOffset();
+        long upTo = partition.log().startOffset();
+        boolean isKnown = now != null && (now.reach(from) >= upTo || leader != null && leader.hasSurveyed());
+        if (!isKnown || !all.tier.admitsRead()) {
+            found.accept(null);
+            return;
+        }
+        var result = new Found[1];
+        boolean[] isLate = {false};
+        long waitMs = all.tier.settings().get(TieringSettings.REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS);
+        Loop.Timer timer = all.shard.loop().at(
+                all.shard.clock().nowNanos() + Math.min(waitMs, Integer.MAX_VALUE) * 1_000_000, () -> {
+                    isLate[0] = true;
+                    found.accept(null);
+                });
+        all.tier.readers.run(null, () -> result[0] = all.tier.reader.search(now, timestampMs, from, upTo),
+                all.shard.loop(), failure -> {
+                    all.tier.reads.decrementAndGet();
+                    timer.cancel();
+                    if (failure != null) all.steps.warn("search", id, failure);
+                    if (!isLate[0]) found.accept(result[0]);
+                });
+    }
+
+    @Override
+    public long end() {
+        if (!partition.log().settings().tiering().isOn()) return 0;
+        TierMap now = map();
+        return now == null ? -1 : now.end();
+    }
+
+    @Override
+    public void beginning(long offset, int epoch, Consumer<Beginning> found) {
+        RemoteSegment holder = null;
+        for (RemoteSegment each : catalog() == null ? List.<RemoteSegment>of() : catalog().segments(id)) {
+            boolean holds = each.state() == RemoteSegment.State.COPIED && each.start() <= offset && offset < each.end()
+                    && (epoch < 0 || each.epochAt(offset) == epoch);
+            if (holds) holder = each;
+        }
+        if (holder == null) found.accept(null);
+        else behind(holder, found);
+    }
+
+    /// @param found gets null if the store does not tell
+    void behind(RemoteSegment segment, Consumer<Beginning> found) {
+        var past = new TierReader.Past[1];
+        all.meters.count(TierMeters.BEGINNINGS, id.topic(), 1);
+        all.tier.followers.run(null, () -> past[0] = all.tier.reader.past(segment), all.shard.loop(), failure -> {
+            if (failure != null) {
+                all.meters.count(TierMeters.BEGINNING_ERRORS, id.topic(), 1);
+                all.steps.warn("begin a replica from", id, failure);
+            }
+            found.accept(failure != null || all.isStopped() ? null : new Beginning(segment.end(), past[0]));
+        });
+    }
+
+    /// @return null unless we lead and know the catalog
+    TierMeters.Holdings holdings() {
+        if (!partition.isLeader() || map() == null) return null;
+        Log log = partition.log();
+        long bytes = 0;
+        long doomedBytes = 0;
+        int doomed = 0;
+        for (RemoteSegment each : catalog().segments(id)) {
+            boolean isDoomed = each.state() == RemoteSegment.State.DELETING || each.end() <= log.earliestOffset();
+            if (isDoomed) doomed++;
+            if (isDoomed) doomedBytes += each.bytes();
+            else if (each.state() == RemoteSegment.State.COPIED) bytes += each.bytes();
+        }
+        return new TierMeters.Holdings(id.topic(), bytes, catalog().segments(id).size(), log.tier().uncopied(false),
+                new LogTier.Backlog(doomedBytes, doomed));
+    }
+}

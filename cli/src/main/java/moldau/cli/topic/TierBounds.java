@@ -1,0 +1,45 @@
+package moldau.cli.topic;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+
+/// Which offsets of a tiered topic are in the remote tier and which on its leaders' disks.
+///
+/// @param lastTiered -1 where nothing is; without a partition whose leader does not know yet
+record TierBounds(Map<TopicPartition, Long> localStarts, Map<TopicPartition, Admin.Position> lastTiered) {
+    private static final long EARLIEST_LOCAL = -4;
+    private static final long LATEST_TIERED = -5;
+
+    /// @param configs the topic's own
+    /// @return null if it is not tiered
+    static TierBounds of(Admin admin, List<TopicPartition> partitions, Map<String, String> configs) {
+        if (!"true".equalsIgnoreCase(configs.get("remote.storage.enable"))) return null;
+        var wanted = new TreeMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) wanted.put(each, LATEST_TIERED);
+        return new TierBounds(admin.offsets(partitions, EARLIEST_LOCAL), admin.offsetsAtOnce(wanted, (byte) 0));
+    }
+
+    void print(PrintStream out, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        var table = new Table("PARTITION", "REMOTE", "LOCAL");
+        starts.forEach((at, start) -> table.row(at.partition(),
+                lastTiered.containsKey(at) ? range(start, lastTiered.get(at).offset()) : "unknown",
+                range(localStarts.get(at), ends.get(at) - 1)));
+        out.println();
+        table.print(out);
+    }
+
+    private static String range(long first, long last) {
+        return last < first ? "none" : first + ".." + last;
+    }
+
+    void put(Json json, TopicPartition at) {
+        json.put("localStart", localStarts.get(at));
+        if (lastTiered.containsKey(at)) json.put("lastTiered", lastTiered.get(at).offset());
+    }
+}

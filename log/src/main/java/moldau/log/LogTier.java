@@ -1,0 +1,108 @@
+package moldau.log;
+
+import java.nio.ByteBuffer;
+import java.util.NavigableMap;
+
+/// The side of a [Log] that faces the remote tier. On the log's loop.
+///
+/// ```text
+///   earliestOffset            startOffset          copiedEnd            endOffset
+///        [ in the tier only ...... [ there and here .... ) here only ...... )
+/// ```
+public final class LogTier {
+    private final Log log;
+
+    /// Records below were deleted on purpose, by request or by retention. Whatever lies below goes from the tier, so
+    /// this never rises merely because this disk lacks something.
+    long deletedBefore;
+    private long copiedEnd;
+
+    /// Where the log began anew from the tier in this life; -1 if it did not.
+    private long begunAt = -1;
+
+    LogTier(Log log) {
+        this.log = log;
+    }
+
+    /// For `log-start-offset-checkpoint`: right even while the topic's settings are not the newest.
+    public long deletedBefore() {
+        return deletedBefore;
+    }
+
+    /// All of the local log below is known to be in the tier.
+    public long copiedEnd() {
+        return copiedEnd;
+    }
+
+    public void copiedEnd(long offset) {
+        copiedEnd = offset;
+    }
+
+    /// The log was cut, and starts at `start` now. What it gets next may be another history.
+    void cutTo(long start) {
+        deletedBefore = log.settings().tiering().isOn() ? Math.min(deletedBefore, start) : start;
+        copiedEnd = 0;
+    }
+
+    /// The leader epochs by their first offsets, as far back as they are known.
+    public NavigableMap<Long, Integer> history() {
+        return log.epochs.byStart();
+    }
+
+    /// Changes whenever [#history] does.
+    public int historyVersion() {
+        return log.epochs.version();
+    }
+
+    /// Bytes and number of local segments.
+    public record Backlog(long bytes, int segments) {}
+
+    /// The segments that are not wholly in the tier.
+    public Backlog uncopied(boolean withActive) {
+        Segments segments = log.segments;
+        int end = withActive ? segments.count() : segments.count() - 1;
+        long bytes = 0;
+        for (int i = firstUncopied(); i < end; i++) bytes += segments.get(i).size(log.bench());
+        return new Backlog(bytes, end - firstUncopied());
+    }
+
+    private int firstUncopied() {
+        return Math.max(0, log.segments.floor(Math.max(copiedEnd, log.startOffset())));
+    }
+
+    /// The oldest segment that is not in the tier, if it is closed, due, and holds no undecided transaction.
+    ///
+    /// @return null if there is none
+    public ClosedSegment nextToCopy(long nowMs) {
+        int i = firstUncopied();
+        if (i == log.segments.count() - 1) return null;
+        Segment segment = log.segments.get(i);
+        long end = log.segments.get(i + 1).baseOffset;
+        Workbench bench = log.bench();
+        boolean isDue = end <= log.lastStableOffset() && log.settings().tiering()
+                .isDueForCopy(nowMs - segment.newestMs(bench), uncopied(true).bytes() - segment.size(bench));
+        return isDue ? new ClosedSegment(log, segment, end) : null;
+    }
+
+    /// Tells a log that was just emptied what happened before its start.
+    ///
+    /// @param producers as [SegmentIndexes#producers] has them, as of the log's end
+    /// @throws Malformed if they are damaged; the log is as it was then
+    public void continueFrom(NavigableMap<Long, Integer> history, ByteBuffer producers) {
+        assert log.startOffset() == log.endOffset() : log.startOffset();
+        var known = new Producers();
+        ProducerSnapshot.decode(producers, known);
+        known.keep();
+        log.epochs.clear();
+        history.headMap(log.endOffset()).forEach((start, epoch) -> log.epochs.begin(epoch, start));
+        log.epochs.truncateStart(deletedBefore);
+        log.snapshots.write(log.bench().disk, log.endOffset(), known);
+        log.knownProducers().are(known);
+        begunAt = log.endOffset();
+    }
+
+    /// No closed segment brings the snapshot of [#continueFrom] to the platter with it.
+    void addUnsynced(Flush flush) {
+        if (begunAt >= log.recoveryPoint()) flush.files.add(log.snapshots.path(begunAt));
+    }
+}

@@ -1,0 +1,113 @@
+package moldau.log.tier;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.Key;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.Map;
+import javax.crypto.Cipher;
+import javax.crypto.KeyGenerator;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.OAEPParameterSpec;
+import javax.crypto.spec.PSource;
+import javax.crypto.spec.SecretKeySpec;
+
+/// Encrypts the chunks and indexes of one segment with AES-256-GCM, under a key of its own. That key stands in the
+/// manifest, encrypted with one of the operator's RSA keys.
+public final class ChunkSeal {
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+    private static final String AES_GCM = "AES/GCM/NoPadding";
+    static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
+
+    private final SecretKey key;
+    private final byte[] aad;
+
+    /// As a manifest has it.
+    ///
+    /// @param dataKey the id of the RSA key, a colon, and the encrypted key in Base64
+    record Wrapped(String dataKey, String aad) {}
+
+    private ChunkSeal(SecretKey key, byte[] aad) {
+        this.key = key;
+        this.aad = aad;
+    }
+
+    /// Reads an RSA pair from the texts of two PEM files.
+    public static KeyPair keyPair(String publicPem, String privatePem) throws GeneralSecurityException {
+        KeyFactory rsa = KeyFactory.getInstance("RSA");
+        var pair = new KeyPair(rsa.generatePublic(new X509EncodedKeySpec(der(publicPem, "PUBLIC KEY"))),
+                rsa.generatePrivate(new PKCS8EncodedKeySpec(der(privatePem, "PRIVATE KEY"))));
+        // Keys that do not belong together would be found out when the local copy is long gone.
+        rsa(Cipher.DECRYPT_MODE, pair.getPrivate()).doFinal(
+                rsa(Cipher.ENCRYPT_MODE, pair.getPublic()).doFinal(new byte[32]));
+        return pair;
+    }
+
+    private static byte[] der(String pem, String label) throws GeneralSecurityException {
+        String begin = "-----BEGIN " + label + "-----";
+        int from = pem.indexOf(begin);
+        int to = pem.indexOf("-----END " + label, Math.max(0, from));
+        if (from < 0 || to < 0) throw new GeneralSecurityException("a file lacks the line " + begin);
+        return Base64.getMimeDecoder().decode(pem.substring(from + begin.length(), to));
+    }
+
+    private static Cipher rsa(int mode, Key key) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("RSA/ECB/OAEPPadding");
+        cipher.init(mode, key,
+                new OAEPParameterSpec("SHA3-512", "MGF1", MGF1ParameterSpec.SHA3_512, PSource.PSpecified.DEFAULT));
+        return cipher;
+    }
+
+    static ChunkSeal fresh() throws GeneralSecurityException {
+        KeyGenerator keys = KeyGenerator.getInstance("AES");
+        keys.init(256);
+        return new ChunkSeal(keys.generateKey(), keys.generateKey().getEncoded());
+    }
+
+    Wrapped wrap(String keyId, KeyPair pair) throws GeneralSecurityException {
+        byte[] wrapped = rsa(Cipher.ENCRYPT_MODE, pair.getPublic()).doFinal(key.getEncoded());
+        Base64.Encoder base64 = Base64.getEncoder();
+        return new Wrapped(keyId + ":" + base64.encodeToString(wrapped), base64.encodeToString(aad));
+    }
+
+    static ChunkSeal unwrap(Wrapped wrapped, Map<String, KeyPair> ring) throws GeneralSecurityException {
+        int colon = wrapped.dataKey.indexOf(':');
+        String id = wrapped.dataKey.substring(0, Math.max(0, colon));
+        if (!ring.containsKey(id)) {
+            throw new GeneralSecurityException("it needs the key '" + id + "', which is not in encryption.key.pairs");
+        }
+        Base64.Decoder base64 = Base64.getDecoder();
+        byte[] key = rsa(Cipher.DECRYPT_MODE, ring.get(id).getPrivate())
+                .doFinal(base64.decode(wrapped.dataKey.substring(colon + 1)));
+        return new ChunkSeal(new SecretKeySpec(key, "AES"), base64.decode(wrapped.aad));
+    }
+
+    /// @return a nonce, the encrypted bytes and their tag
+    ByteBuffer seal(ByteBuffer plain) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance(AES_GCM);
+        cipher.init(Cipher.ENCRYPT_MODE, key);
+        cipher.updateAAD(aad);
+        var sealed = ByteBuffer.allocate(plain.remaining() + OVERHEAD_BYTES).put(cipher.getIV());
+        cipher.doFinal(plain, sealed);
+        return sealed.flip();
+    }
+
+    ByteBuffer open(ByteBuffer sealed) throws GeneralSecurityException {
+        if (sealed.remaining() < OVERHEAD_BYTES) throw new GeneralSecurityException("it is cut off");
+        byte[] nonce = new byte[NONCE_BYTES];
+        sealed.get(nonce);
+        Cipher cipher = Cipher.getInstance(AES_GCM);
+        cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
+        cipher.updateAAD(aad);
+        var plain = ByteBuffer.allocate(sealed.remaining() - TAG_BYTES);
+        cipher.doFinal(sealed, plain);
+        return plain.flip();
+    }
+}

@@ -1,0 +1,141 @@
+package moldau.log.tier;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.fault.DiskFault;
+
+/// Objects as files below a folder, with the slashes of their keys as folders.
+///
+/// The folder itself is never made: if a mount is missing, copies must not land on the disk below it.
+public final class FolderStore implements ObjectStore {
+    private static final String UNFINISHED = ".part";
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private final Disk disk;
+
+    public FolderStore(Disk disk) {
+        this.disk = disk;
+    }
+
+    private <T> T inFolder(Supplier<T> call) {
+        try {
+            if (disk.isDirectory(Path.ROOT)) return call.get();
+        } catch (DiskFault fault) {
+            throw new StoreFault(fault.getMessage(), fault);
+        }
+        throw new StoreFault("there is no folder " + disk.dir() + ": make it, or mount it", null);
+    }
+
+    private void run(Runnable call) {
+        inFolder(() -> {
+            call.run();
+            return null;
+        });
+    }
+
+    @Override
+    public Upload upload(String key) {
+        var path = new Path(key);
+        return inFolder(() -> {
+            make(path.parent());
+            return new FileUpload(path, disk.open(new Path(key + UNFINISHED), Disk.Mode.CREATE));
+        });
+    }
+
+    private void make(Path folder) {
+        if (folder.equals(Path.ROOT) || disk.isDirectory(folder)) return;
+        make(folder.parent());
+        disk.createDirectory(folder);
+    }
+
+    private final class FileUpload implements Upload {
+        private final Path path;
+        private final Disk.File file;
+        private long size;
+        private boolean isClosed;
+
+        FileUpload(Path path, Disk.File file) {
+            this.path = path;
+            this.file = file;
+        }
+
+        @Override
+        public void write(ByteBuffer bytes) {
+            // The JDK keeps a direct buffer for each thread, as large as the largest piece it wrote from the heap.
+            while (bytes.hasRemaining()) {
+                int piece = Math.min(bytes.remaining(), BUFFER_BYTES);
+                run(() -> file.write(size, bytes.slice(bytes.position(), piece)));
+                bytes.position(bytes.position() + piece);
+                size += piece;
+            }
+        }
+
+        @Override
+        public void finish() {
+            run(() -> {
+                file.sync();
+                disk.rename(file.path(), path);
+                // Another upload may have made the folders above, and not have synced them yet.
+                for (Path at = path; !at.equals(Path.ROOT); at = at.parent()) disk.syncDirectory(at.parent());
+                isClosed = true;
+                file.close();
+            });
+        }
+
+        @Override
+        public void close() {
+            if (isClosed) return;
+            isClosed = true;
+            try {
+                file.close();
+                disk.delete(file.path());
+            } catch (DiskFault _) {
+                // It goes when its key is deleted.
+            }
+        }
+    }
+
+    @Override
+    public ByteBuffer read(String key, long position, int bytes) {
+        return inFolder(() -> {
+            try (Disk.File file = disk.open(new Path(key), Disk.Mode.READ)) {
+                var all = ByteBuffer.allocate(Math.clamp(file.size() - position, 0, bytes));
+                for (int at = 0; at < all.limit(); at += BUFFER_BYTES) {
+                    ByteBuffer piece = all.slice(at, Math.min(BUFFER_BYTES, all.limit() - at));
+                    file.read(position + at, piece);
+                    if (piece.hasRemaining()) throw new StoreFault(key + " shrank while it was read", null);
+                }
+                return all;
+            }
+        });
+    }
+
+    @Override
+    public void delete(String key) {
+        var path = new Path(key);
+        run(() -> {
+            disk.delete(path);
+            disk.delete(new Path(key + UNFINISHED));
+            if (disk.isDirectory(path.parent())) disk.syncDirectory(path.parent());
+        });
+        try {
+            for (Path at = path.parent(); !at.equals(Path.ROOT); at = at.parent()) disk.delete(at);
+        } catch (DiskFault _) {
+            // Only empty folders go.
+        }
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        return inFolder(() -> disk.list(new Path(folder.substring(0, folder.length() - 1))).stream()
+                .map(Path::text).filter(key -> !key.endsWith(UNFINISHED)).toList());
+    }
+
+    @Override
+    public String toString() {
+        return "folder " + disk.dir();
+    }
+}

@@ -1,0 +1,51 @@
+package moldau.log.tier;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/// Manifests, indexes and chunks that were read lately, up to so many bytes. For all threads.
+final class ObjectCache {
+    /// What an entry costs beside its bytes.
+    private static final int ENTRY_BYTES = 512;
+
+    private final long bytesMax;
+    private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
+
+    private record Entry(Object value, int bytes) {}
+
+    ObjectCache(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /// Nobody waits for another's load: two that miss at once both load.
+    <T> T get(String key, Class<T> type, Supplier<T> load, ToIntFunction<T> size) {
+        synchronized (this) {
+            Entry known = entries.get(key);
+            if (known != null) return type.cast(known.value);
+        }
+        T value = load.get();
+        put(key, new Entry(value, size.applyAsInt(value) + ENTRY_BYTES));
+        return value;
+    }
+
+    private synchronized void put(String key, Entry entry) {
+        Entry before = entries.put(key, entry);
+        bytes += entry.bytes - (before == null ? 0 : before.bytes);
+        for (Iterator<Entry> oldest = entries.values().iterator(); bytes > bytesMax; oldest.remove()) {
+            bytes -= oldest.next().bytes;
+        }
+    }
+
+    /// What was read of these objects may have been damaged on its way.
+    synchronized void forget(String keyStart) {
+        entries.entrySet().removeIf(each -> {
+            boolean goes = each.getKey().startsWith(keyStart);
+            if (goes) bytes -= each.getValue().bytes;
+            return goes;
+        });
+    }
+}

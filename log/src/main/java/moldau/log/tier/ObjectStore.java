@@ -1,0 +1,54 @@
+package moldau.log.tier;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import moldau.base.settings.Secret;
+
+/// Where tiered segments lie: objects by key, each written once and whole. Every method blocks, may be called on any
+/// thread, and throws [StoreFault] if the store did not do it, or may not have.
+public interface ObjectStore extends AutoCloseable {
+    /// Nothing of the object is seen before it is finished.
+    Upload upload(String key);
+
+    /// @return fewer bytes than asked for only where the object ends; from position 0 of a buffer with an array
+    ByteBuffer read(String key, long position, int bytes);
+
+    /// Nothing happens if there is none.
+    void delete(String key);
+
+    /// The keys of the objects directly in `folder`, which ends with a slash.
+    List<String> list(String folder);
+
+    @Override
+    default void close() {}
+
+    /// An object on its way in.
+    interface Upload extends AutoCloseable {
+        /// Takes all that remains of `bytes`.
+        void write(ByteBuffer bytes);
+
+        /// When this returns the object is durable, and replaces one of its key.
+        void finish();
+
+        /// Gives it up, unless it is finished. Never fails.
+        @Override
+        void close();
+    }
+
+    /// Makes the stores of S3's protocol, whose client is a module of its own.
+    interface Buckets {
+        /// Asks nobody anything yet.
+        ObjectStore open(Bucket bucket);
+    }
+
+    /// @param endpoint null for Amazon's
+    /// @param keyId null: this, `secret` and `token` come from the environment
+    /// @param token null for none
+    /// @param storageClass null for the bucket's own
+    /// @param partBytes of an upload in parts
+    /// @param callMs how long a call may take with all its attempts
+    /// @param attemptMs how long one attempt may take
+    record Bucket(
+            String name, String region, String endpoint, boolean isPathStyle, String keyId, Secret secret,
+            Secret token, String storageClass, int partBytes, long callMs, long attemptMs) {}
+}

@@ -1,0 +1,279 @@
+package moldau.log.tier;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import moldau.base.fault.Malformed;
+import moldau.log.AbortedTransaction;
+import moldau.log.SegmentIndexes;
+import moldau.log.tier.SegmentManifest.Index;
+import moldau.log.tier.SegmentManifest.Place;
+import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Codec;
+
+/// Segments as objects, laid out as Aiven's plug-in for Apache Kafka does it. Every method blocks, on any thread.
+///
+/// ```text
+///   <prefix><topic>-<topic id>/<partition>/<first offset>-<segment id>.log            the batches, in chunks
+///                                                                     .indexes        one after the other
+///                                                                     .rsm-manifest   where each lies
+/// ```
+///
+/// The manifest is written last and deleted first: where it is, all is there.
+public final class SegmentObjects {
+    private static final String LOG = ".log";
+    private static final String INDEXES = ".indexes";
+    private static final String MANIFEST = ".rsm-manifest";
+    private static final int MANIFEST_BYTES_MAX = 16 << 20;
+
+    private final ObjectStore store;
+    private final Form form;
+    private final ObjectCache cache;
+
+    /// How segments are written. They are read as their manifests say.
+    ///
+    /// @param prefix of all keys
+    /// @param sparesCompressed a segment whose first batch is compressed is not compressed again
+    /// @param keyId of the pair that encrypts; null for none
+    /// @param keys all that decrypt, by id
+    public record Form(
+            String prefix, int chunkBytes, boolean compresses, boolean sparesCompressed, String keyId,
+            Map<String, KeyPair> keys) {}
+
+    /// What goes beside a segment's batches.
+    ///
+    /// @param producers their snapshot as of its end
+    /// @param history the log's epochs by their first offsets, up to its end
+    public record Beside(ByteBuffer producers, NavigableMap<Long, Integer> history, List<AbortedTransaction> aborted) {}
+
+    /// Shows a segment's batches in order.
+    public interface Content {
+        Beside show(Consumer<Batch> each);
+    }
+
+    /// @param seal null if nothing is encrypted
+    private record Opened(SegmentManifest manifest, ChunkSeal seal) {}
+
+    public SegmentObjects(ObjectStore store, Form form, long cacheBytes) {
+        this.store = store;
+        this.form = form;
+        this.cache = new ObjectCache(cacheBytes);
+    }
+
+    private String key(RemoteSegment segment) {
+        return (segment.notes().prefix() != null ? segment.notes().prefix() : form.prefix) + segment.path();
+    }
+
+    /// Writes all objects of `segment`, anew if an earlier attempt left some.
+    public void write(RemoteSegment segment, Content content) {
+        String key = key(segment);
+        ChunkSeal seal = form.keyId == null ? null : secured(key, ChunkSeal::fresh);
+        var indexes = new SegmentIndexes(segment.start(), segment.bytes());
+        Chunker chunks;
+        Beside beside;
+        try (ObjectStore.Upload log = store.upload(key + LOG)) {
+            chunks = new Chunker(key, log, seal, segment.bytes());
+            beside = content.show(batch -> {
+                chunks.take(batch);
+                indexes.note(batch);
+            });
+            chunks.end();
+            log.finish();
+        }
+        var all = new EnumMap<Index, ByteBuffer>(Map.of(Index.OFFSETS, indexes.offsets(), Index.TIMES, indexes.times(),
+                Index.PRODUCERS, beside.producers, Index.EPOCHS, SegmentIndexes.ofHistory(beside.history)));
+        if (!beside.aborted.isEmpty()) all.put(Index.ABORTS, SegmentIndexes.ofAborted(beside.aborted));
+        var manifest = new SegmentManifest(form.chunkBytes, segment.bytes(), chunks.sizes(),
+                writeIndexes(key, all, seal), chunks.compresses,
+                seal == null ? null : secured(key, () -> seal.wrap(form.keyId, form.keys.get(form.keyId))), segment);
+        try (ObjectStore.Upload upload = store.upload(key + MANIFEST)) {
+            upload.write(manifest.bytes());
+            upload.finish();
+        }
+    }
+
+    private Map<Index, Place> writeIndexes(String key, Map<Index, ByteBuffer> all, ChunkSeal seal) {
+        var places = new EnumMap<Index, Place>(Index.class);
+        try (ObjectStore.Upload upload = store.upload(key + INDEXES)) {
+            int position = 0;
+            for (var each : all.entrySet()) {
+                ByteBuffer plain = each.getValue();
+                ByteBuffer stored = seal == null || !plain.hasRemaining()
+                        ? plain : secured(key, () -> seal.seal(plain));
+                places.put(each.getKey(), new Place(position, stored.remaining()));
+                position += stored.remaining();
+                upload.write(stored);
+            }
+            upload.finish();
+        }
+        return places;
+    }
+
+    /// Cuts batches into chunks, each compressed and encrypted by itself so that a reader can begin at any.
+    private final class Chunker {
+        private final String key;
+        private final ObjectStore.Upload upload;
+        private final ChunkSeal seal;
+        private final ByteBuffer chunk;
+        private final List<Integer> sizes = new ArrayList<>();
+        private long missing;
+        private boolean compresses = form.compresses;
+
+        Chunker(String key, ObjectStore.Upload upload, ChunkSeal seal, int bytes) {
+            this.key = key;
+            this.upload = upload;
+            this.seal = seal;
+            this.chunk = ByteBuffer.allocate(Math.min(form.chunkBytes, bytes));
+            this.missing = bytes;
+        }
+
+        void take(Batch batch) {
+            boolean isFirst = sizes.isEmpty() && chunk.position() == 0;
+            if (isFirst && form.sparesCompressed && batch.codec() != Codec.NONE) compresses = false;
+            missing -= batch.size();
+            if (missing < 0) throw new Malformed("more bytes than announced for " + key);
+            for (int at = 0; at < batch.size(); ) {
+                if (!chunk.hasRemaining()) store();
+                int bytes = Math.min(chunk.remaining(), batch.size() - at);
+                chunk.put(batch.buffer().slice(batch.position() + at, bytes));
+                at += bytes;
+            }
+        }
+
+        private void store() {
+            ByteBuffer packed = compresses
+                    ? ByteBuffer.wrap(Zstd.compress(Arrays.copyOf(chunk.array(), chunk.position()))) : chunk.flip();
+            ByteBuffer stored = seal == null ? packed : secured(key, () -> seal.seal(packed));
+            sizes.add(stored.remaining());
+            upload.write(stored);
+            chunk.clear();
+        }
+
+        void end() {
+            if (missing > 0) throw new Malformed("fewer bytes than announced for " + key);
+            store();
+        }
+
+        int[] sizes() {
+            return sizes.stream().mapToInt(Integer::intValue).toArray();
+        }
+    }
+
+    private interface Secured<T> {
+        T get() throws GeneralSecurityException;
+    }
+
+    private static <T> T secured(String key, Secured<T> work) {
+        try {
+            return work.get();
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new StoreFault("cannot encrypt or decrypt " + key + ": " + e.getMessage(), e);
+        }
+    }
+
+    public void delete(RemoteSegment segment) {
+        for (String suffix : List.of(MANIFEST, INDEXES, LOG)) store.delete(key(segment) + suffix);
+        forget(segment);
+    }
+
+    /// Drops what is cached of it.
+    void forget(RemoteSegment segment) {
+        cache.forget(key(segment));
+    }
+
+    /// The whole segments in the folder of `of`, as their manifests describe them, in the order in which their copies
+    /// began.
+    ///
+    /// @param isKnown of segment ids: their manifests are not read
+    public List<RemoteSegment> find(TieredId of, Predicate<Uuid> isKnown) {
+        var found = new ArrayList<RemoteSegment>();
+        String folder = form.prefix + of.folder();
+        for (String key : store.list(folder)) {
+            String name = key.substring(folder.length());
+            if (!name.matches("\\d{20}-[\\w-]{22}\\" + MANIFEST)) continue;
+            if (isKnown.test(Uuid.parse(name.substring(21, 43)))) continue;
+            RemoteSegment segment = SegmentManifest.of(store.read(key, 0, MANIFEST_BYTES_MAX)).segment();
+            if (segment != null && key.equals(key(segment) + MANIFEST)) found.add(segment);
+        }
+        found.sort(Comparator.comparingLong(RemoteSegment::begunMs));
+        return found;
+    }
+
+    private Opened open(RemoteSegment segment) {
+        String key = key(segment) + MANIFEST;
+        return cache.get(key, Opened.class, () -> {
+            SegmentManifest manifest = SegmentManifest.of(store.read(key, 0, MANIFEST_BYTES_MAX));
+            return new Opened(manifest, manifest.sealing() == null ? null
+                    : secured(key, () -> ChunkSeal.unwrap(manifest.sealing(), form.keys)));
+        }, opened -> Integer.BYTES * opened.manifest.storedBytes().length);
+    }
+
+    /// @return no bytes if it has none of the kind
+    ByteBuffer index(RemoteSegment segment, Index index) {
+        Opened opened = open(segment);
+        Place place = opened.manifest.indexes().get(index);
+        if (place == null || place.bytes() == 0) return ByteBuffer.allocate(0);
+        String key = key(segment) + INDEXES;
+        return cache.get(key + index, ByteBuffer.class,
+                () -> unsealed(key, opened, place.position(), place.bytes()), ByteBuffer::capacity).duplicate();
+    }
+
+    private ByteBuffer unsealed(String key, Opened opened, long position, int bytes) {
+        ByteBuffer stored = store.read(key, position, bytes);
+        if (stored.remaining() != bytes) throw new Malformed(key + " is shorter than its manifest says");
+        return opened.seal == null ? stored : secured(key, () -> opened.seal.open(stored));
+    }
+
+    /// So many bytes of the log's file from `position` on, or up to its end. They are the caller's.
+    ByteBuffer log(RemoteSegment segment, int position, int bytesMax) {
+        Opened opened = open(segment);
+        SegmentManifest manifest = opened.manifest;
+        int bytes = Math.min(bytesMax, manifest.logBytes() - position);
+        if (bytes <= 0) return ByteBuffer.allocate(0);
+        String key = key(segment) + LOG;
+        if (manifest.isPlain()) return unsealed(key, opened, position, bytes);
+        var all = ByteBuffer.allocate(bytes);
+        while (all.hasRemaining()) {
+            int number = (position + all.position()) / manifest.chunkBytes();
+            int within = (position + all.position()) % manifest.chunkBytes();
+            ByteBuffer chunk =
+                    cache.get(key + number, ByteBuffer.class, () -> chunk(key, opened, number), ByteBuffer::capacity);
+            all.put(chunk.slice(within, Math.min(all.remaining(), chunk.limit() - within)));
+        }
+        return all.flip();
+    }
+
+    private ByteBuffer chunk(String key, Opened opened, int number) {
+        SegmentManifest manifest = opened.manifest;
+        long position = 0;
+        for (int i = 0; i < number; i++) position += manifest.storedBytes()[i];
+        ByteBuffer chunk = unsealed(key, opened, position, manifest.storedBytes()[number]);
+        int bytes = Math.min(manifest.chunkBytes(), manifest.logBytes() - number * manifest.chunkBytes());
+        try {
+            if (manifest.isCompressed()) {
+                chunk = ByteBuffer.wrap(Zstd.decompress(Arrays.copyOf(chunk.array(), chunk.limit()), bytes));
+            }
+        } catch (ZstdException e) {
+            throw new Malformed("chunk " + number + " of " + key + " is damaged: " + e.getMessage());
+        }
+        if (chunk.remaining() != bytes) throw new Malformed("chunk " + number + " of " + key + " has the wrong size");
+        return chunk;
+    }
+
+    @Override
+    public String toString() {
+        return store.toString();
+    }
+}

@@ -1,0 +1,167 @@
+package moldau.log.tier;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
+import moldau.base.fault.Malformed;
+import moldau.log.AbortedTransaction;
+import moldau.log.BatchSieve;
+import moldau.log.Cleaning;
+import moldau.log.ClosedSegment;
+import moldau.log.LogSettings;
+import moldau.log.tier.TierMap.Piece;
+import moldau.wire.batch.Batch;
+
+/// One compaction of what a partition has in the tier. No object is changed: neighbouring pieces are written as one
+/// new segment of the same offsets, which counts instead of them once it is finished ([TierMap]).
+///
+/// A record goes only if a later one of its key is in the tier. The new segments are finished from the oldest on, so a
+/// tombstone gets its date when all older values of its key are gone, and goes `delete.retention.ms` later. The local
+/// log is never compacted, so whoever reads on from the tier into it misses nothing.
+public final class TierCompaction implements AutoCloseable {
+    private final TierReader reader;
+    private final TierMap map;
+    private final List<Piece> pieces;
+    private final LogSettings settings;
+    private BatchSieve sieve;
+
+    /// Pieces that become one segment.
+    public record Group(List<Piece> pieces, ClosedSegment.Outline outline) {}
+
+    private TierCompaction(TierReader reader, TierMap map, List<Piece> pieces, LogSettings settings) {
+        this.reader = reader;
+        this.map = map;
+        this.pieces = pieces;
+        this.settings = settings;
+    }
+
+    /// Does no I/O.
+    ///
+    /// @param start of the log
+    /// @param upTo nothing from here on is looked at
+    /// @return null if it does not pay
+    public static TierCompaction ifDue(
+            TierReader reader, TierMap map, long start, long upTo, LogSettings settings, long nowMs) {
+        LogSettings.Compaction rules = settings.compaction();
+        var pieces = new ArrayList<Piece>();
+        for (Piece each : map.from(start)) {
+            boolean follows = each.from() <= (pieces.isEmpty() ? start : pieces.getLast().to());
+            boolean isYoung = rules.lagMsMin() > 0 && nowMs - each.segment().newestMs() < rules.lagMsMin();
+            if (!follows || isYoung || each.to() > upTo) break;
+            pieces.add(each);
+        }
+        trim(pieces);
+        long bytes = 0;
+        long dirtyBytes = 0;
+        boolean isOverdue = false;
+        for (Piece each : pieces) {
+            bytes += each.bytes();
+            if (isClean(each)) continue;
+            dirtyBytes += each.bytes();
+            isOverdue |= nowMs - each.segment().newestMs() > rules.lagMsMax();
+        }
+        boolean pays = isOverdue || dirtyBytes > rules.dirtyRatioMin() * bytes;
+        return pays ? new TierCompaction(reader, map, pieces, settings) : null;
+    }
+
+    private static boolean isClean(Piece piece) {
+        return piece.segment().notes().isCompacted();
+    }
+
+    /// A new segment ends where an old one does: nowhere else are the producers known.
+    private static boolean mayEndWith(Piece piece) {
+        return piece.to() == piece.segment().end();
+    }
+
+    private static void trim(List<Piece> pieces) {
+        while (!pieces.isEmpty() && !mayEndWith(pieces.getLast())) pieces.removeLast();
+    }
+
+    /// The offset after the last that is looked at.
+    public long end() {
+        return pieces.getLast().to();
+    }
+
+    /// Reads the keys of the dirty pieces, as many as there is room for, and then measures what stays of all. Blocks.
+    ///
+    /// @param localAborts as for [TierReader#read]
+    /// @return what is to be written, in this order
+    public List<Group> plan(
+            Cleaning.Limits limits, List<AbortedTransaction> localAborts, NavigableMap<Long, Integer> history,
+            long nowMs) {
+        long dirtyRecords = pieces.stream().filter(each -> !isClean(each)).mapToLong(p -> p.to() - p.from()).sum();
+        sieve = new BatchSieve(limits, dirtyRecords, reader.aborted(map, pieces.getFirst().from(), end(), localAborts),
+                nowMs, settings.compaction().deleteRetentionMs());
+        for (int i = 0; i < pieces.size(); i++) {
+            Piece piece = pieces.get(i);
+            if (!isClean(piece) && !reader.each(piece, piece.from(), sieve::note)) pieces.subList(i,
+                    pieces.size()).clear();
+        }
+        trim(pieces);
+        if (pieces.stream().allMatch(TierCompaction::isClean)) {
+            throw new Malformed("one segment has more keys than log.cleaner.dedupe.buffer.size has room for");
+        }
+        sieve.rewind();
+        var groups = new ArrayList<Group>();
+        for (Piece piece : pieces) add(groups, measure(piece, history));
+        sieve.rewind();
+        return groups;
+    }
+
+    private Group measure(Piece piece, NavigableMap<Long, Integer> history) {
+        int[] bytes = {0};
+        sift(piece, batch -> bytes[0] = Math.addExact(bytes[0], batch.size()));
+        return new Group(List.of(piece), new ClosedSegment.Outline(piece.from(), piece.to(), bytes[0],
+                piece.segment().newestMs(), history.headMap(piece.to(), false), !sieve.takeAborted().isEmpty()));
+    }
+
+    private void add(List<Group> groups, Group next) {
+        Group last = groups.isEmpty() ? null : groups.getLast();
+        boolean joins = last != null && (!mayEndWith(last.pieces.getLast()) || fit(last.outline, next.outline));
+        if (!joins) {
+            groups.add(next);
+            return;
+        }
+        var both = new ArrayList<>(last.pieces);
+        both.addAll(next.pieces);
+        ClosedSegment.Outline one = last.outline;
+        ClosedSegment.Outline two = next.outline;
+        groups.set(groups.size() - 1, new Group(both, new ClosedSegment.Outline(one.start(), two.end(),
+                Math.addExact(one.bytes(), two.bytes()), Math.max(one.newestMs(), two.newestMs()), two.history(),
+                one.hasAborts() || two.hasAborts())));
+    }
+
+    /// Where records expire too, an old segment must not grow young again by each one that joins it.
+    private boolean fit(ClosedSegment.Outline one, ClosedSegment.Outline two) {
+        boolean expires = settings.deletes() && settings.retentionMs() >= 0;
+        return (long) one.bytes() + two.bytes() <= settings.segmentBytes()
+                && two.end() - one.start() <= Integer.MAX_VALUE
+                && (!expires || one.newestMs() / settings.segmentMs() == two.newestMs() / settings.segmentMs());
+    }
+
+    /// Of each piece the last batch keeps its header, so that no segment is without a batch.
+    private void sift(Piece piece, Consumer<Batch> each) {
+        var kept = new Batch();
+        reader.each(piece, piece.from(), batch -> {
+            ByteBuffer stays = sieve.sift(batch, batch.nextOffset() >= piece.to());
+            if (stays != null) each.accept(kept.wrap(stays));
+            return true;
+        });
+    }
+
+    /// For each group once, in the order of [#plan].
+    public SegmentObjects.Content content(Group group) {
+        return each -> {
+            for (Piece piece : group.pieces) sift(piece, each);
+            return new SegmentObjects.Beside(reader.past(group.pieces.getLast().segment()).producers(),
+                    group.outline.history(), sieve.takeAborted());
+        };
+    }
+
+    @Override
+    public void close() {
+        if (sieve != null) sieve.close();
+    }
+}

@@ -1,0 +1,57 @@
+package moldau.log.tier;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import moldau.log.LogSettings;
+import moldau.wire.Uuid;
+
+/// What a leader takes out of the tier. First the start of the log rises, then what lies below it is deleted.
+public final class TierExpiry {
+    /// Deleted in one step, which costs two writes to the metadata however many there are.
+    public static final int SEGMENTS_MAX = 64;
+
+    private TierExpiry() {}
+
+    /// Where the log starts under `retention.ms` and `retention.bytes`.
+    ///
+    /// @param uncopiedBytes what the local log has beyond the tier
+    public static long start(TierMap map, long start, LogSettings settings, long uncopiedBytes, long nowMs) {
+        if (!settings.deletes()) return start;
+        long bytes = uncopiedBytes;
+        if (settings.retentionBytes() >= 0) for (TierMap.Piece each : map.from(start)) bytes += each.bytes();
+        long kept = start;
+        for (TierMap.Piece each : map.from(start)) {
+            // What lies in a gap may still be on the disk, and is not judged here.
+            if (each.from() > kept) break;
+            RemoteSegment segment = each.segment();
+            long ageMs = nowMs - (segment.newestMs() >= 0 ? segment.newestMs() : segment.begunMs());
+            bytes -= each.bytes();
+            boolean goes = settings.retentionMs() >= 0 && ageMs > settings.retentionMs()
+                    || settings.retentionBytes() >= 0 && bytes >= settings.retentionBytes();
+            if (!goes) break;
+            kept = each.to();
+        }
+        return kept;
+    }
+
+    /// The next segments that nobody needs: those below the start, those that later ones replace, deletions that were
+    /// cut off, and copies that nobody is making any more.
+    ///
+    /// @param underWay the copies that this leader is making
+    public static List<RemoteSegment> needless(
+            Collection<RemoteSegment> all, TierMap map, long start, Set<Uuid> underWay) {
+        var needless = new LinkedHashSet<RemoteSegment>();
+        for (RemoteSegment each : all) {
+            boolean goes = switch (each.state()) {
+                case COPYING -> !underWay.contains(each.id());
+                case COPIED -> each.end() <= start;
+                case DELETING, DELETED -> true;
+            };
+            if (goes) needless.add(each);
+        }
+        needless.addAll(map.superseded());
+        return needless.stream().limit(SEGMENTS_MAX).toList();
+    }
+}

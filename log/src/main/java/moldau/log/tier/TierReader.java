@@ -1,0 +1,178 @@
+package moldau.log.tier;
+
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import moldau.base.fault.Malformed;
+import moldau.log.AbortedTransaction;
+import moldau.log.Found;
+import moldau.log.SegmentIndexes;
+import moldau.log.tier.SegmentManifest.Index;
+import moldau.log.tier.TierMap.Piece;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.Records;
+
+/// Finds batches in the tier by offset or by time. Every method blocks, on any thread, and throws [StoreFault], or
+/// `Malformed` if what the store has is damaged: no batch is handed on unchecked.
+public final class TierReader {
+    private final SegmentObjects objects;
+    private final int runBytes;
+
+    /// What a log that begins behind a remote segment has to know.
+    public record Past(NavigableMap<Long, Integer> history, ByteBuffer producers) {}
+
+    /// @param runBytes about so many are read at once
+    public TierReader(SegmentObjects objects, int runBytes) {
+        this.objects = objects;
+        this.runBytes = runBytes;
+    }
+
+    /// The batches from the one that holds `offset` on, which `map` has.
+    ///
+    /// @param localAborts what the local log knows of aborted transactions that reach back into that piece
+    public RemoteRun read(TierMap map, long offset, List<AbortedTransaction> localAborts) {
+        Piece piece = map.at(offset);
+        ByteBuffer batches = new Walk(piece, offset).next();
+        if (batches == null) return RemoteRun.gap(offset, piece.to(), piece.segment().epochAt(offset));
+        long to = offset;
+        boolean isTransactional = false;
+        for (var all = new Batches().over(batches); all.next(); ) {
+            to = all.batch().nextOffset();
+            isTransactional |= all.batch().isTransactional();
+        }
+        return new RemoteRun(offset, to, batches, isTransactional ? aborted(map, offset, to, localAborts) : List.of());
+    }
+
+    /// Aborted transactions that overlap `[from, to)`, in the order of their markers. These may stand in any later
+    /// segment, up to the first abort at which all below `to` was decided.
+    List<AbortedTransaction> aborted(TierMap map, long from, long to, List<AbortedTransaction> localAborts) {
+        var byMarker = new TreeMap<Long, AbortedTransaction>();
+        boolean isDecided = false;
+        for (Iterator<Piece> pieces = map.from(from).iterator(); !isDecided && pieces.hasNext(); ) {
+            Piece piece = pieces.next();
+            if (!piece.segment().hasAborts()) continue;
+            for (AbortedTransaction each : SegmentIndexes.aborted(objects.index(piece.segment(), Index.ABORTS))) {
+                if (each.lastOffset() < piece.from() || each.lastOffset() >= piece.to()) continue;
+                byMarker.put(each.lastOffset(), each);
+                isDecided |= each.lastStableOffset() >= to;
+            }
+        }
+        for (AbortedTransaction each : localAborts) byMarker.put(each.lastOffset(), each);
+        return byMarker.tailMap(from).values().stream().filter(each -> each.firstOffset() < to).toList();
+    }
+
+    /// The first record in `[from, upTo)` whose timestamp is `timestampMs` or later.
+    public Found search(TierMap map, long timestampMs, long from, long upTo) {
+        try (var records = new Records()) {
+            for (Piece piece : map.from(from)) {
+                if (piece.from() >= upTo) break;
+                RemoteSegment segment = piece.segment();
+                if (segment.newestMs() < timestampMs) continue;
+                long first = Math.max(Math.max(from, piece.from()),
+                        SegmentIndexes.offsetBefore(objects.index(segment, Index.TIMES), segment.start(), timestampMs));
+                Found[] found = {null};
+                each(piece, first, batch -> (found[0] = firstIn(batch, records, timestampMs, from)) == null);
+                if (found[0] != null) return found[0].offset() < upTo ? found[0] : Found.NONE;
+            }
+        }
+        return Found.NONE;
+    }
+
+    private static Found firstIn(Batch batch, Records records, long timestampMs, long from) {
+        if (batch.maxTimestamp() < timestampMs || batch.isControl()) return null;
+        for (records.over(batch); records.next(); ) {
+            if (records.timestamp() >= timestampMs && records.offset() >= from) {
+                return new Found(records.offset(), records.timestamp(), batch.leaderEpoch());
+            }
+        }
+        return null;
+    }
+
+    /// Epochs and producers as of the end of `segment`.
+    public Past past(RemoteSegment segment) {
+        if (segment.notes().isAdopted()) return new Past(new TreeMap<>(Map.of(0L, 0)), SegmentIndexes.ofNoProducers());
+        return new Past(SegmentIndexes.history(objects.index(segment, Index.EPOCHS)),
+                SegmentIndexes.producers(objects.index(segment, Index.PRODUCERS)));
+    }
+
+    /// Shows the batches of `piece` from `offset` on while `goesOn` says so.
+    ///
+    /// @return false if it said no
+    boolean each(Piece piece, long offset, Predicate<Batch> goesOn) {
+        var walk = new Walk(piece, offset);
+        for (ByteBuffer batches = walk.next(); batches != null; batches = walk.next()) {
+            for (var all = new Batches().over(batches); all.next(); ) if (!goesOn.test(all.batch())) return false;
+        }
+        return true;
+    }
+
+    /// The way through one piece.
+    private final class Walk {
+        private final Piece piece;
+        private final RemoteSegment segment;
+        private final long offset;
+        private int position;
+        private long next;
+        private boolean isOver;
+
+        Walk(Piece piece, long offset) {
+            this.piece = piece;
+            this.segment = piece.segment();
+            this.offset = offset;
+            this.next = segment.start();
+            this.position = offset <= segment.start() ? 0
+                    : SegmentIndexes.positionAtOrBefore(objects.index(segment, Index.OFFSETS), segment.start(), offset);
+        }
+
+        /// @return one batch or more; null at the end
+        ByteBuffer next() {
+            try {
+                if (position < 0 || position > segment.bytes()) throw new Malformed("its index leads nowhere");
+                while (!isOver && position < segment.bytes()) {
+                    ByteBuffer wanted = wanted(window());
+                    if (wanted != null) return wanted;
+                }
+                return null;
+            } catch (Malformed damage) {
+                objects.forget(segment);
+                throw new Malformed("the copy of " + segment + " is damaged at byte " + position + ": "
+                        + damage.getMessage());
+            }
+        }
+
+        /// Holds at least one whole batch.
+        private ByteBuffer window() {
+            ByteBuffer window = objects.log(segment, position, runBytes);
+            int size = Batch.sizeAt(window, 0, window.limit());
+            if (size < 0 || size > segment.bytes() - position) throw new Malformed("a batch is cut off");
+            if (size > window.limit()) window = objects.log(segment, position, size);
+            if (size > window.limit()) throw new Malformed("a batch is cut off");
+            return window;
+        }
+
+        private ByteBuffer wanted(ByteBuffer window) {
+            int start = -1;
+            int end = 0;
+            for (var all = new Batches().over(window); all.next(); end = all.position()) {
+                Batch batch = all.batch();
+                if (batch.baseOffset() < next || batch.nextOffset() > segment.end() || !batch.isIntact()) {
+                    // What is good before it is served first.
+                    if (start >= 0) break;
+                    throw new Malformed("a batch is not as it was written");
+                }
+                isOver = batch.baseOffset() >= piece.to();
+                if (isOver) break;
+                next = batch.nextOffset();
+                if (start < 0 && batch.lastOffset() >= offset) start = batch.position();
+                if (segment.notes().isAdopted() && !batch.isLegacy()) batch.patchLeaderEpoch(0);
+            }
+            position += end;
+            return start < 0 ? null : window.slice(start, end - start);
+        }
+    }
+}

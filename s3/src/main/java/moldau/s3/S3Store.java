@@ -1,0 +1,161 @@
+package moldau.s3;
+
+import java.io.ByteArrayInputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.StoreFault;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/// Objects in a bucket. The client repeats what may pass by itself; what remains is a [StoreFault].
+final class S3Store implements ObjectStore {
+    private final S3Client client;
+    private final Bucket bucket;
+
+    S3Store(S3Client client, Bucket bucket) {
+        this.client = client;
+        this.bucket = bucket;
+    }
+
+    private <T> T call(String doing, String key, Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (SdkException | UncheckedIOException | IllegalStateException e) {
+            throw new StoreFault("cannot " + doing + " " + key + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Upload upload(String key) {
+        return new PartsUpload(key);
+    }
+
+    /// Holds one part at a time. An object that fits into one is sent by a single request.
+    private final class PartsUpload implements Upload {
+        private final String key;
+        private final List<CompletedPart> parts = new ArrayList<>();
+        private byte[] part = new byte[0];
+        private int size;
+
+        /// Null unless an upload in parts is open.
+        private String uploadId;
+
+        PartsUpload(String key) {
+            this.key = key;
+        }
+
+        @Override
+        public void write(ByteBuffer bytes) {
+            while (bytes.hasRemaining()) {
+                if (size == bucket.partBytes()) sendPart();
+                int taken = Math.min(bytes.remaining(), bucket.partBytes() - size);
+                if (size + taken > part.length) {
+                    part = Arrays.copyOf(part, Math.clamp(2L * part.length, size + taken, bucket.partBytes()));
+                }
+                bytes.get(part, size, taken);
+                size += taken;
+            }
+        }
+
+        private void sendPart() {
+            if (uploadId == null) {
+                uploadId = call("begin", key, () -> client.createMultipartUpload(
+                        it -> it.bucket(bucket.name()).key(key).storageClass(bucket.storageClass())).uploadId());
+            }
+            int number = parts.size() + 1;
+            String tag = call("write", key, () -> client.uploadPart(it -> it.bucket(bucket.name()).key(key)
+                    .uploadId(uploadId).partNumber(number).contentMD5(digest()), body()).eTag());
+            parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+            size = 0;
+        }
+
+        private RequestBody body() {
+            return RequestBody.fromContentProvider(
+                    () -> new ByteArrayInputStream(part, 0, size), size, "application/octet-stream");
+        }
+
+        /// With it the store refuses what was damaged on the way.
+        private String digest() {
+            try {
+                MessageDigest md5 = MessageDigest.getInstance("MD5");
+                md5.update(part, 0, size);
+                return Base64.getEncoder().encodeToString(md5.digest());
+            } catch (NoSuchAlgorithmException e) {
+                throw new AssertionError("every JDK has MD5", e);
+            }
+        }
+
+        @Override
+        public void finish() {
+            if (uploadId == null) {
+                call("write", key, () -> client.putObject(it -> it.bucket(bucket.name()).key(key)
+                        .storageClass(bucket.storageClass()).contentMD5(digest()), body()));
+                return;
+            }
+            sendPart();
+            call("finish", key, () -> client.completeMultipartUpload(it -> it.bucket(bucket.name()).key(key)
+                    .uploadId(uploadId).multipartUpload(all -> all.parts(parts))));
+            uploadId = null;
+        }
+
+        @Override
+        public void close() {
+            if (uploadId == null) return;
+            try {
+                call("give up", key,
+                        () -> client.abortMultipartUpload(it -> it.bucket(bucket.name()).key(key).uploadId(uploadId)));
+            } catch (StoreFault _) {
+                // Its parts are seen by nobody, and go by the bucket's rule for incomplete uploads.
+            }
+            uploadId = null;
+        }
+    }
+
+    @Override
+    public ByteBuffer read(String key, long position, int bytes) {
+        String range = "bytes=" + position + "-" + (position + bytes - 1);
+        return ByteBuffer.wrap(call("read", key, () -> client.getObjectAsBytes(
+                it -> it.bucket(bucket.name()).key(key).range(range)).asByteArrayUnsafe()));
+    }
+
+    @Override
+    public void delete(String key) {
+        call("delete", key, () -> {
+            try {
+                return client.deleteObject(it -> it.bucket(bucket.name()).key(key));
+            } catch (NoSuchKeyException _) {
+                // Amazon says nothing of a key that is not there, other stores do.
+                return null;
+            }
+        });
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        return call("list", folder, () -> client.listObjectsV2Paginator(
+                it -> it.bucket(bucket.name()).prefix(folder).delimiter("/")).contents().stream().map(S3Object::key)
+                .toList());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    @Override
+    public String toString() {
+        return "bucket " + bucket.name();
+    }
+}
