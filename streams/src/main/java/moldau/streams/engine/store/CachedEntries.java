@@ -50,6 +50,9 @@ final class CachedEntries {
     private long staleNotes;
     /// All that the store below has of later times is here, too.
     private long unknownUntil = Long.MAX_VALUE;
+    /// The earliest time that was last asked for.
+    private long wantedFrom = Long.MAX_VALUE;
+    private int dirtyCount;
     /// What the cache was last told.
     private long bytes;
     /// Entries keep their positions meanwhile.
@@ -106,9 +109,14 @@ final class CachedEntries {
         boolean isHere = entries.find(key.get());
         meters.cacheRead(isHere);
         if (isHere) return entries.value();
-        boolean isAbsent = keyed != Keyed.PLAIN
-                && hasAllFrom(Longs.at(key.get(), key.get().length - keyed.suffixBytes));
-        return isAbsent ? null : UNKNOWN;
+        if (keyed == Keyed.PLAIN) return UNKNOWN;
+        return answersFrom(Longs.at(key.get(), key.get().length - keyed.suffixBytes)) ? null : UNKNOWN;
+    }
+
+    /// As [#hasAllFrom], for one who is likely to ask for that time again.
+    synchronized boolean answersFrom(long time) {
+        wantedFrom = time;
+        return hasAllFrom(time);
     }
 
     /// Whether all is here that the store has of this time and later. So it mostly is for the times that records
@@ -125,6 +133,7 @@ final class CachedEntries {
             int noteLength = origins.write(origin);
             boolean isHere = entries.find(key.get());
             set(key, isHere, value, noteLength, DIRTY | (isHere ? below() : below).ordinal() << BELOW_SHIFT);
+            dirtyCount++;
             if (firstDirty == NOWHERE) firstDirty = entries.position();
             if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
             settle();
@@ -156,7 +165,7 @@ final class CachedEntries {
 
     private void set(Bytes key, boolean isHere, byte[] value, int noteLength, int marks) {
         if (isHere) {
-            forgetNote();
+            uncount();
         } else {
             // While there is no entry the store may be changed behind the cache, as when it is restored.
             if (entries.count() == 0) unknownUntil = latestBelow.getAsLong();
@@ -174,8 +183,9 @@ final class CachedEntries {
     }
 
     /// The entry in hand is about to be waste as a whole.
-    private void forgetNote() {
-        if (!isDirty()) staleNotes -= entries.noteLength();
+    private void uncount() {
+        if (isDirty()) dirtyCount--;
+        else staleNotes -= entries.noteLength();
     }
 
     /// Forgets a key that nobody below has heard of.
@@ -189,7 +199,7 @@ final class CachedEntries {
     }
 
     private void remove() {
-        forgetNote();
+        uncount();
         if (sorted != null) sorted.remove(Bytes.wrap(entries.key()));
         entries.remove();
         if (entries.count() == 0) unknownUntil = Long.MAX_VALUE;
@@ -220,7 +230,14 @@ final class CachedEntries {
     synchronized boolean canShrink() {
         if (isFlushing || entries.first() == NOWHERE) return false;
         entries.look(entries.first());
-        return !isDirty() || isWasteful();
+        return !isKept() || isWasteful();
+    }
+
+    /// Whether the entry in hand is to stay until changes have gone on. These are much smaller then, and to let them
+    /// go early costs less than to look at the disk for each record from now on.
+    private boolean isKept() {
+        return isDirty() || !entries.isGone() && keyed != Keyed.PLAIN && dirtyCount > entries.count() / 3
+                && hasAllFrom(wantedFrom) && entries.numberInKey(keyed.suffixBytes) >= wantedFrom;
     }
 
     private boolean isWasteful() {
@@ -234,7 +251,7 @@ final class CachedEntries {
         while (entries.bytes() > target && entries.first() != NOWHERE) {
             int first = entries.first();
             entries.look(first);
-            if (isDirty()) break;
+            if (isKept()) break;
             if (first == firstDirty) firstDirty = entries.next();
             if (!entries.isGone()) {
                 evict();
@@ -292,6 +309,7 @@ final class CachedEntries {
             value = entries.value();
             before = below();
             origin = origins.read(entries.page(), entries.noteAt());
+            dirtyCount--;
             staleNotes += entries.noteLength();
             entries.marks((value == null ? Below.UNKNOWN : Below.PRESENT).ordinal() << BELOW_SHIFT);
         }
@@ -386,6 +404,7 @@ final class CachedEntries {
         sorted = null;
         firstDirty = NOWHERE;
         staleNotes = 0;
+        dirtyCount = 0;
         unknownUntil = Long.MAX_VALUE;
         settle();
     }

@@ -144,7 +144,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     private KeyValueIterator<Windowed<Bytes>, byte[]> cached(DiskSessions disk, Bytes key, long earliestEnd,
             long latestStart) {
         List<CachedEntries.Session> sessions = held.sessions(key);
-        if (!held.hasAllFrom(Math.max(0, earliestEnd)) && !areAll(sessions, earliestEnd)) {
+        if (!held.answersFrom(Math.max(0, earliestEnd)) && !areAll(sessions, earliestEnd)) {
             if (!held.takesCopies()) return null;
             copy(key, earliestEnd);
             sessions = held.sessions(key);
