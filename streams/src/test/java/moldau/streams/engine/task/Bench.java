@@ -44,24 +44,31 @@ public final class Bench implements TaskOutput {
 
     /// Partition 0 of the first sub-topology, with its stores open.
     public StreamTask task(Topology topology) {
+        return task(topology, new Cache(new StreamsConfig(settings).cacheBytes()));
+    }
+
+    StreamTask task(Topology topology, Cache cache) {
         StreamsConfig config = new StreamsConfig(settings);
         SubTopology sub =
                 topology.blueprint().plan(config, Set.of()).subTopologies().getFirst();
         Set<TopicPartition> inputs = new HashSet<>();
         for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
         StreamTask task = new StreamTask(new TaskId(sub.id(), 0), sub, inputs, new Surroundings(
-                config, this, new Cache(config.cacheBytes()), directory, Map.of(),
-                        InstanceMetrics.unreported(Map.of())));
+                config, this, cache, directory, Map.of(), InstanceMetrics.unreported(Map.of())));
         task.open();
         return task;
     }
 
     /// Queues a record with the next offset.
     void add(StreamTask task, String topic, String value, long timestampMs) {
+        add(task, topic, "k", value, timestampMs);
+    }
+
+    void add(StreamTask task, String topic, String key, String value, long timestampMs) {
         TopicPartition partition = new TopicPartition(topic, 0);
         long offset = offsets.merge(partition, 1L, Long::sum) - 1;
         task.add(partition, List.of(
-                record(topic, offset, new byte[] {'k'}, value.getBytes(), timestampMs)));
+                record(topic, offset, key.getBytes(), value.getBytes(), timestampMs)));
     }
 
     private static ConsumerRecord<byte[], byte[]> record(
