@@ -33,7 +33,7 @@ final class MetricList {
             Map.entry("Traffic", "brokertopicmetrics"),
             Map.entry("Topics and brokers", "^kafka_(topic|broker)"),
             Map.entry("Groups and queues", "group|share|coordinator"),
-            Map.entry("Quotas", "quota|throttl|byte_rate"),
+            Map.entry("Quotas", "quota|throttl|_rate$|controllermutation|_queue_size|request_time"),
             Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager|remotelog|remotestorage"),
             Map.entry("Controller and quorum", "^kafka_controller|raft|metadata"),
             Map.entry("Process", "^(jvm|process)_|_kafkaserver_"),
