@@ -75,7 +75,12 @@ public final class Cluster implements AutoCloseable {
 
     /// For the one who asked; it is closed with the answer.
     Consumer consumer() {
+        return consumer(Map.of());
+    }
+
+    Consumer consumer(Map<String, String> changes) {
         var more = new HashMap<>(ReadBudget.CONSUMER);
+        more.putAll(changes);
         more.put("auto.offset.reset", "earliest");
         return Consumer.open(settings(more));
     }

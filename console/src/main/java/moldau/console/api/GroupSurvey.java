@@ -1,5 +1,6 @@
 package moldau.console.api;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +13,14 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
 /// How all groups of a cluster fare, for who asks every few seconds for ever. No record is read for a group that
-/// keeps up: when its next one was written follows from where the partition ended the time before. For one thread.
+/// keeps up: when its next one was written follows from where the partition ended in the looks before. For one thread.
 public final class GroupSurvey {
-    /// Of an older look, the ends say too little.
-    private static final long RECENT_MS = 30_000;
+    /// After a longer pause, the ends of the look before say too little.
+    private static final long PAUSE_MS = 30_000;
+    /// So many looks are kept. Streams commits every 30 seconds, and keeps up all the same.
+    private static final int LOOKS_MAX = 6;
+    /// One record of a partition is wanted. A larger batch comes all the same, by itself.
+    private static final Map<String, String> LITTLE = Map.of("max.partition.fetch.bytes", "16384");
     private static final long UNKNOWN = -1;
 
     /// Each figure is -1 where it is not known.
@@ -32,18 +37,18 @@ public final class GroupSurvey {
         public static final Fares NONE = new Fares(List.of(), true);
     }
 
-    private record Look(long atMs, Map<TopicPartition, Long> ends, Map<String, Groups.Progress> groups) {
-        static final Look NONE = new Look(0, Map.of(), Map.of());
-    }
+    private record Ends(long atMs, Map<TopicPartition, Long> all) {}
 
     private final Cluster cluster;
     private final WrittenAt writtenAt;
     private final Retention retention = new Retention();
-    private Look before = Look.NONE;
+    /// The oldest first.
+    private final ArrayDeque<Ends> trail = new ArrayDeque<>();
+    private Map<String, Groups.Progress> before = Map.of();
 
     public GroupSurvey(Cluster cluster) {
         this.cluster = cluster;
-        this.writtenAt = new WrittenAt(cluster::consumer);
+        this.writtenAt = new WrittenAt(() -> cluster.consumer(LITTLE));
     }
 
     /// Blocks while they are asked.
@@ -70,12 +75,13 @@ public final class GroupSurvey {
             }
         }
         Map<TopicPartition, Long> ends = GroupLag.ends(admin, groups.values());
-        var now = new Look(System.currentTimeMillis(), ends, groups);
-        if (now.atMs - before.atMs > RECENT_MS || now.atMs < before.atMs) before = Look.NONE;
+        var now = new Ends(System.currentTimeMillis(), ends);
+        long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
+        if (sinceMs < 0 || sinceMs > PAUSE_MS) trail.clear();
         var places = new HashMap<TopicPartition, TreeSet<Long>>();
         for (Groups.Progress group : groups.values()) {
             group.committed().forEach((each, at) -> {
-                if (at.offset() < Math.min(before.ends.getOrDefault(each, UNKNOWN), ends.getOrDefault(each, UNKNOWN))) {
+                if (at.offset() < ends.getOrDefault(each, UNKNOWN) && isOlderThanTrail(each, at.offset())) {
                     places.computeIfAbsent(each, _ -> new TreeSet<>()).add(at.offset());
                 }
             });
@@ -84,17 +90,19 @@ public final class GroupSurvey {
         retention.learn(admin, places.keySet(), brokers);
         var fares = new ArrayList<Fare>();
         for (Groups.Progress each : groups.values()) fares.add(fare(each, now));
-        before = now;
+        before = groups;
+        trail.add(now);
+        if (trail.size() > LOOKS_MAX) trail.remove();
         return new Fares(fares, isWhole);
     }
 
-    private Fare fare(Groups.Progress group, Look now) {
+    private Fare fare(Groups.Progress group, Ends now) {
         long lag = 0;
         long behindMs = 0;
         long leftMs = Retention.NEVER;
         for (var each : group.committed().entrySet()) {
             long offset = each.getValue().offset();
-            long end = now.ends.getOrDefault(each.getKey(), UNKNOWN);
+            long end = now.all.getOrDefault(each.getKey(), UNKNOWN);
             long ageMs = end < 0 ? UNKNOWN : offset >= end ? 0 : ageMs(each.getKey(), offset, now);
             lag = lag < 0 || end < 0 ? UNKNOWN : lag + Math.max(0, end - offset);
             behindMs = behindMs < 0 || ageMs < 0 ? UNKNOWN : Math.max(behindMs, ageMs);
@@ -105,24 +113,37 @@ public final class GroupSurvey {
                 readPerSecond(group, now), behindMs, leftMs);
     }
 
-    private long ageMs(TopicPartition partition, long offset, Look now) {
-        Long was = before.ends.get(partition);
-        if (was == null) return UNKNOWN;
-        long end = now.ends.get(partition);
-        // What came since the look before is taken to have come evenly.
-        if (offset >= was) return (long) ((now.atMs - before.atMs) * (end - offset - 0.5) / (end - was));
+    private boolean isOlderThanTrail(TopicPartition partition, long offset) {
+        for (Ends each : trail) if (each.all.containsKey(partition)) return offset < each.all.get(partition);
+        return false;
+    }
+
+    /// @param offset of a record that is there
+    private long ageMs(TopicPartition partition, long offset, Ends now) {
+        Ends later = now;
+        for (Ends each : trail.reversed()) {
+            Long was = each.all.get(partition);
+            if (was == null) continue;
+            if (offset >= was) {
+                // What came between two looks is taken to have come evenly.
+                double part = (offset - was + 0.5) / (later.all.get(partition) - was);
+                return now.atMs - each.atMs - (long) (part * (later.atMs - each.atMs));
+            }
+            later = each;
+        }
         long writtenMs = writtenAt.of(partition, offset);
         return writtenMs < 0 ? UNKNOWN : Math.max(0, now.atMs - writtenMs);
     }
 
-    private double readPerSecond(Groups.Progress group, Look now) {
-        Groups.Progress was = before.groups.get(group.group().groupId());
-        if (was == null || now.atMs == before.atMs) return UNKNOWN;
+    private double readPerSecond(Groups.Progress group, Ends now) {
+        Groups.Progress was = before.get(group.group().groupId());
+        long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
+        if (was == null || sinceMs == 0) return UNKNOWN;
         long read = 0;
         for (var each : group.committed().entrySet()) {
             Groups.Committed earlier = was.committed().get(each.getKey());
             if (earlier != null) read += Math.max(0, each.getValue().offset() - earlier.offset());
         }
-        return read * 1e3 / (now.atMs - before.atMs);
+        return read * 1e3 / sinceMs;
     }
 }

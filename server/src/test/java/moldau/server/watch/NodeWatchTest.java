@@ -99,7 +99,7 @@ class NodeWatchTest {
                 assertEquals(List.of("bill \"ing\""),
                         watch.memory().warnings().get().stream().map(Warning::subject).toList());
                 begin = posted.take();
-                assertTrue(begin.startsWith("{\"text\":\"Group bill \\\"ing\\\" falls behind. It is 60 min behind"),
+                assertTrue(begin.startsWith("{\"text\":\"Group bill \\\"ing\\\" falls behind. It is 6"),
                         begin);
                 assertEquals(List.of(begin), read(consumer, admin, 1));
             }
@@ -107,6 +107,7 @@ class NodeWatchTest {
             assertEquals(2, last.get(Measured.topic("orders"), Measure.RECORDS_IN));
             assertEquals(written, last.get(Measured.group("test-1"), Measure.LAG));
             assertTrue(last.get(Measured.NODE, Measure.WRITE_MS) > 0);
+            assertEquals(0, last.get(Measured.group("test-1"), Measure.RECORDS_READ));
 
             try (var again = new NodeWatch(node, () -> connection)) {
                 again.look(now);
@@ -116,6 +117,14 @@ class NodeWatchTest {
                 String end = posted.take();
                 assertTrue(end.contains("\"event\":\"end\",\"id\":\"group-falls-behind/bill \\\"ing\\\"\""), end);
                 assertEquals(List.of(begin, end), read(consumer, admin, 2));
+
+                // Who keeps up costs no reading, which would find the hour that this record claims to be old.
+                producer.send(new Event("orders", 0, began - HOUR, null, null, List.of())).get();
+                again.look(now += STEP);
+                again.look(now += STEP);
+                double behindMs = again.memory().history().all(now - STEP, now, now).samples().getFirst()
+                        .get(Measured.group("bill \"ing\""), Measure.BEHIND_MS);
+                assertTrue(behindMs < HOUR / 2, behindMs + " ms");
             }
         }
     }

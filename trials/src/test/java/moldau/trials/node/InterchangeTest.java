@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import moldau.console.history.NodeHistory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -41,6 +42,7 @@ class InterchangeTest {
             DurabilityTest.send(node, "turns", "ours-1", "ours-2");
             DurabilityTest.commit(node, "readers", new TopicPartition("turns", 0), 1);
             groupsReadOn(node, "turns", "ours-1", "ours-2");
+            while (!Files.exists(node.data().resolve(NodeHistory.FILE))) NodeProcess.pause();
             node.stop();
 
             apacheTakesItsTurn(node, "turns", List.of("ours-1", "ours-2"), 1);

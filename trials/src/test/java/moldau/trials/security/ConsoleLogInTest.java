@@ -158,10 +158,15 @@ class ConsoleLogInTest {
 
             assertEquals(200, bob.logIn("bob", "b").statusCode());
             assertFalse(bob.get("/api/topics").body().contains("orders"));
+            assertEquals(404, bob.get("/api/history?topic=orders").statusCode());
+            assertEquals(404, bob.get("/api/history?group=readers").statusCode());
+            assertTrue(bob.get("/api/history/all").body().endsWith("\"topics\":[],\"groups\":[]}"));
             assertEquals(403, bob.post("/api/topics", pages, "{\"name\":\"x\"}").statusCode());
 
             assertEquals(200, admin.logIn("admin", PASSWORD).statusCode());
             assertTrue(admin.get("/api/topics").body().contains("orders"));
+            assertEquals(200, admin.get("/api/history?topic=orders").statusCode());
+            assertEquals(400, admin.get("/api/history?from=9&to=8").statusCode());
             assertEquals(403, admin.post("/api/topics", "https://other.example", "{\"name\":\"x\"}").statusCode());
             assertEquals(200, admin.post("/api/topics", pages, "{\"name\":\"x\"}").statusCode());
             assertTrue(admin.get("/api/topics").body().contains("\"x\""));
