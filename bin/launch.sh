@@ -46,7 +46,7 @@ find_lib() {
 }
 
 newer_source() {
-  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,console,server,demo,cli}/{pom.xml,src/main} \
+  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,console,server,demo,cli,swap/{renamer,kafka-clients,plugins}}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 
@@ -66,7 +66,7 @@ build() {
     say "moldau: building (a minute or two, once) ..."
     touch "$LIB/.began"
     JAVA_HOME=$JDK PATH=$JDK/bin:$PATH MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
-      mvn -B -q -Dstyle.color=never -Dmaven.test.skip=true -pl cli -am package 1>&2 9>&- || exit 1
+      mvn -B -q -Dstyle.color=never -Dmaven.test.skip=true -pl cli,swap/plugins -am package 1>&2 9>&- || exit 1
     mv "$LIB/.began" "$LIB/.built"
     rm -f "$LIB"/*.aot
     train 9>&-

@@ -15,6 +15,7 @@
   <dependencies>
     <!-- Makes the archive the last thing that is built; its files are taken from cli/target/dist. -->
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-plugins</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 
   <build>

@@ -17,6 +17,7 @@
     <module>kafka-clients</module>
     <module>kafka-streams</module>
     <module>kafka-streams-test-utils</module>
+    <module>plugins</module>
     <module>trials</module>
   </modules>
 

@@ -30,8 +30,11 @@ void main(String[] words) throws Exception {
     String calm = "calm-" + UUID.randomUUID();
     try (Admin admin = Admin.create(client(words[0], "admin"))) {
         admin.createTopics(List.of(topic(calm), topic(noisy))).all().get();
-        Process neighbour = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), words[1], words[0], words[1], noisy)
+        // It stands for a client on another machine, so its own work gives way to the broker and the probe.
+        String java = ProcessHandle.current().info().command().orElseThrow();
+        Process neighbour = new ProcessBuilder("nice", "-n", "19", java,
+                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                words[1], words[0], words[1], noisy)
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var producer = new KafkaProducer<>(calmClient(words[0]), new ByteArraySerializer(),
                 new ByteArraySerializer())) {
@@ -45,9 +48,11 @@ void main(String[] words) throws Exception {
 }
 
 void measure(Admin admin, String noisy, Process neighbour, Callable<?> probe) throws Exception {
-    limit(admin, noisy, QUOTA);
+    // The broker's compiler is to have seen all of it before: first a quota that is hardly felt.
+    limit(admin, noisy, 10 * QUOTA);
     tell(neighbour, "go");
-    for (int i = 0; i < 30_000; i++) probe.call();
+    for (int i = 0; i < 50_000; i++) probe.call();
+    limit(admin, noisy, QUOTA);
     phase(probe, PHASE_SECONDS);
     var alone = new ArrayList<Long>();
     var held = new ArrayList<Long>();

@@ -2,6 +2,7 @@ package moldau.base;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import javax.net.ssl.SSLSession;
 
 /// Ordered byte streams, like TCP. Framing, TLS and SASL are ours and sit above, so they are tested.
 public interface Network {
@@ -102,6 +103,11 @@ public interface Network {
         /// The subject of the certificate the peer has proved to be its own; empty without one.
         default String certifiedName() {
             return "";
+        }
+
+        /// What TLS has agreed on; null without TLS.
+        default SSLSession tlsSession() {
+            return null;
         }
 
         /// Why it was closed, where there is more to say than a [Reason]; empty else.

@@ -35,6 +35,7 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
 import moldau.broker.share.ShareSessions;
@@ -96,7 +97,7 @@ final class BrokerSide {
     /// @param front what stands between connections and the handlers of a loop
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
-            LongSupplier brokerEpoch, UnaryOperator<Apis> front, ClientQuotas quotas) {}
+            LongSupplier brokerEpoch, UnaryOperator<Apis> front, ClientQuotas quotas, NodePlugins plugins) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -140,7 +141,8 @@ final class BrokerSide {
             each.answer(BrokerApis.table(new BrokerApis.Parts(
                     node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                     needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients)), admission, needs.quotas());
+                    world.random(), dirs, opener.places(), markers, clients, needs.plugins())), admission,
+                            needs.quotas());
         }
     }
 

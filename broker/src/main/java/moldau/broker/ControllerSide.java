@@ -23,6 +23,7 @@ import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.ControllerEnrolment;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.replication.raft.ReplicaKey;
 import moldau.wire.Uuid;
@@ -44,7 +45,8 @@ final class ControllerSide {
     /// @param controller the one of this process
     /// @param active wherever it is
     record Needs(ReplicaKey self, String clusterId, MetadataLog log, LocalChannel controller,
-            ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas) {}
+            ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas,
+            NodePlugins plugins) {}
 
     ControllerSide(World world, NodeSettings node, Needs needs) {
         this.world = world;
@@ -55,7 +57,7 @@ final class ControllerSide {
                 ? null : Advertised.controller(node).getFirst().endpoint();
         Map<Api, Handler> table = ControllerApis.table(new ControllerApis.Parts(
                 needs.self(), own, needs.clusterId(), needs.log(), needs.controller(),
-                needs.feed()::image, settings, new Configs(node), needs.features()));
+                needs.feed()::image, settings, new Configs(node), needs.features(), needs.plugins()));
         var configs = new Configs(node);
         OpenFiles allowed = world.openFiles();
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();

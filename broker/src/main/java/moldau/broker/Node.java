@@ -17,6 +17,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeConfigRules;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.PluginSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
@@ -28,6 +29,7 @@ import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.security.Guards;
 import moldau.broker.storage.DataDirectory;
@@ -66,24 +68,29 @@ public final class Node {
     private final NodeListeners listeners;
     private final Guards guards;
     private final ClientQuotas quotas;
+    private final NodePlugins plugins;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> broken = new CompletableFuture<>();
 
     /// What goes with the role broker; null without it.
     private final BrokerSide broker;
     private volatile Membership membership;
+    private volatile boolean isRetiring;
     private final ListenerChanges listenerChanges;
 
     /// What goes with the role controller; null without it.
     private final ControllerSide controller;
 
-    private Node(World world, NodeSettings settings, Guards guards, Home home, UnaryOperator<Apis> front) {
+    private Node(
+            World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
+            UnaryOperator<Apis> front) {
         this.world = world;
         this.settings = settings;
         this.home = home;
         this.loop = world.loops().controller();
         this.guards = guards;
-        this.quotas = new ClientQuotas(world.clock(), settings.settings());
+        this.plugins = plugins;
+        this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
         this.listeners = new NodeListeners(guards, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
@@ -100,7 +107,7 @@ public final class Node {
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
-                elsewhere, new Vettings(quotas), this::heard);
+                elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard);
         this.controller = settings.isController() ? newController(features) : null;
     }
 
@@ -116,7 +123,7 @@ public final class Node {
     private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
-                        this::brokerEpoch, front, quotas),
+                        this::brokerEpoch, front, quotas, plugins),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -135,7 +142,7 @@ public final class Node {
     private ControllerSide newController(FeatureTable features) {
         return new ControllerSide(world, settings, new ControllerSide.Needs(
                 home.replica(settings), home.clusterId(), metadataLog, channel,
-                elsewhere.controller(), feed, features, quotas));
+                elsewhere.controller(), feed, features, quotas, plugins));
     }
 
     /// Starts a node and waits until clients can use it.
@@ -177,11 +184,21 @@ public final class Node {
 
     /// @param front is given the broker's handlers of each loop, and answers in their place: for ordered faults
     public static Node launch(World world, NodeSettings settings, String clusterId, UnaryOperator<Apis> front) {
+        return launch(world, settings, clusterId, NodePlugins.NONE, front);
+    }
+
+    /// @param plugins are started here; the caller closes them when the node has stopped
+    public static Node launch(
+            World world, NodeSettings settings, String clusterId, NodePlugins plugins, UnaryOperator<Apis> front) {
         SettingsRefused.unlessProtected(settings);
-        var guards = Guards.of(world, settings);
+        if (plugins == NodePlugins.NONE && PluginSettings.hasFolder(settings.settings())) {
+            throw SettingsRefused.because("This node is started without plug-ins, and its settings name their folder.");
+        }
+        var guards = Guards.of(world, settings, plugins);
         Home home = Home.open(world, settings, clusterId);
         try {
-            var node = new Node(world, settings, guards, home, front);
+            var node = new Node(world, settings, guards, home, plugins, front);
+            plugins.start(home.clusterId(), () -> node.vitals().readings());
             node.run();
             return node;
         } catch (RuntimeException | Error e) {
@@ -280,15 +297,9 @@ public final class Node {
 
     private void openForClients() {
         broker.setStrangersAside(feed.image());
-        try {
-            for (Listener each : settings.listeners()) {
-                if (each.at().port() != 0) open(each);
-            }
-            ready.complete(null);
-            loop.insist(() -> listenerChanges.look(feed.image()));
-        } catch (RuntimeException cannotListen) {
-            ready.completeExceptionally(cannotListen);
-        }
+        NodeListeners.eachWhenReady(settings.listeners(), plugins, loop, each -> {
+            if (each.at().port() != 0 && !isRetiring) open(each);
+        }, ready).thenRun(() -> loop.insist(() -> listenerChanges.look(feed.image())));
     }
 
     private void open(Listener listener) {
@@ -300,6 +311,7 @@ public final class Node {
     private void heard(ClusterImage image) {
         guards.authentications().image(image);
         quotas.image(image);
+        plugins.image(image);
         if (listenerChanges != null && ready.state() == Future.State.SUCCESS) listenerChanges.look(image);
     }
 
@@ -346,7 +358,7 @@ public final class Node {
 
     /// What this node counts, and how it fares.
     public Vitals vitals() {
-        return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, new NodeCentre(
+        return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()));
     }
 
@@ -407,6 +419,7 @@ public final class Node {
     ///
     /// @param stopped runs on the controller's loop; [#letGo] is due then, elsewhere
     public void retire(Task stopped) {
+        isRetiring = true;
         if (broker == null) loop.insist(() -> stopMetadata(stopped));
         else stopBroker(stopped);
     }

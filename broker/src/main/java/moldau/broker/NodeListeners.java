@@ -2,15 +2,21 @@ package moldau.broker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.broker.config.Listener;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.connection.ClientConnections;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.HostRates;
 import moldau.broker.security.Guards;
 
@@ -54,6 +60,27 @@ final class NodeListeners {
         listening.put(name, socket);
         open.add(listener);
         return listener;
+    }
+
+    /// Opens each listener as soon as the plug-ins allow: at once, or later on `loop`.
+    ///
+    /// @param ready completes when all are open; exceptionally with the first that cannot be
+    /// @return `ready`
+    static CompletableFuture<Void> eachWhenReady(
+            List<Listener> listeners, NodePlugins plugins, Loop loop, Consumer<Listener> open,
+            CompletableFuture<Void> ready) {
+        var missing = new AtomicInteger(listeners.size());
+        for (Listener each : listeners) {
+            CompletableFuture<Void> may = plugins.readyFor(each.name());
+            Executor where = may.isDone() ? Runnable::run : task -> loop.insist(task::run);
+            may.thenRunAsync(() -> {
+                if (!ready.isDone()) open.accept(each);
+            }, where).whenComplete((_, cannotListen) -> {
+                if (cannotListen != null) ready.completeExceptionally(cannotListen.getCause());
+                else if (missing.decrementAndGet() == 0) ready.complete(null);
+            });
+        }
+        return ready;
     }
 
     /// Decides on who comes by one listener.

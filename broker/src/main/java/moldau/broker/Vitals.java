@@ -14,6 +14,7 @@ import moldau.broker.controller.ElectionMeters;
 import moldau.broker.metrics.ClusterFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.state.cluster.ClusterImage;
 
@@ -34,6 +35,7 @@ public final class Vitals {
     private final BrokerVitals broker;
     private final ControllerSide controller;
     private final ClientQuotas quotas;
+    private final NodePlugins plugins;
     private final Centre centre;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
@@ -64,11 +66,13 @@ public final class Vitals {
 
     /// @param broker null without that role
     /// @param controller null without that role
-    Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, Centre centre) {
+    Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, NodePlugins plugins,
+            Centre centre) {
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
         this.quotas = quotas;
+        this.plugins = plugins;
         this.centre = centre;
     }
 
@@ -103,6 +107,7 @@ public final class Vitals {
                 controller == null ? null : controller.connections()));
         if (broker != null) broker.tell(to);
         quotas.tell(to);
+        plugins.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);
@@ -141,6 +146,7 @@ public final class Vitals {
         var found = new ArrayList<String>();
         var silence = ask(centre::silenceMs);
         if (broker != null) found.addAll(broker.ailments());
+        found.addAll(plugins.ailments());
         centre.certificateSeconds().forEach((listener, seconds) -> {
             if (seconds < 0) found.add("the certificate of the listener " + listener + " has ended");
         });

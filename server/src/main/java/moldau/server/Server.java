@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
@@ -31,19 +32,21 @@ public final class Server implements AutoCloseable {
 
     private final OsWorld world;
     private final Node node;
+    private final PluginFolder folder;
     /// Null until they are opened.
     private HttpEndpoints endpoints;
     private NodeWatch watch;
     private boolean isClosed;
 
-    private Server(OsWorld world, Node node) {
+    private Server(OsWorld world, Node node, PluginFolder folder) {
         this.world = world;
+        this.folder = folder;
         this.node = node;
     }
 
     /// Starts a server and waits until clients can use it.
     ///
-    /// @throws SettingsRefused if the settings ask for protection that is not there
+    /// @throws SettingsRefused if the settings ask for protection or a plug-in that is not there
     /// @throws EndpointRefused if the console would let everybody in, or has no address
     /// @throws moldau.broker.metadata.DirectoryRefused if the directories are not this node's
     /// @throws moldau.base.fault.NetworkFault if an address cannot be had
@@ -75,11 +78,14 @@ public final class Server implements AutoCloseable {
     public static Server launch(NodeSettings settings, String clusterId) {
         HttpEndpoints.check(settings);
         NodeWatch.check(settings);
+        var folder = PluginFolder.open(settings);
         var world = new OsWorld(options(settings));
         try {
-            return new Server(world, Node.launch(world, settings, clusterId));
+            Node node = Node.launch(world, settings, clusterId, folder.plugins(), UnaryOperator.identity());
+            return new Server(world, node, folder);
         } catch (RuntimeException | Error e) {
             world.close();
+            folder.close();
             throw e;
         }
     }
@@ -154,6 +160,7 @@ public final class Server implements AutoCloseable {
             node.stop();
         } finally {
             world.close();
+            folder.close();
         }
     }
 }

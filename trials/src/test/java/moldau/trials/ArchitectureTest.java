@@ -133,11 +133,12 @@ class ArchitectureTest {
     }
 
     /// Clients and streams run inside of a program whose own settings name its own classes; they have
-    /// one place for that.
+    /// one place for that. A node has one for the plug-ins in the folder that its operator names.
     @Test
     void noCodeIsLoadedByName() {
         noClasses().that().resideInAPackage("moldau..")
                 .and().doNotHaveFullyQualifiedName("moldau.client.common.config.NamedClass")
+                .and().doNotHaveFullyQualifiedName("moldau.server.PluginFolder")
                 .should().callMethodWhere(callTo("java.lang.Class", "forName"))
                 .orShould().dependOnClassesThat().haveFullyQualifiedName("java.io.ObjectInputStream")
                 .orShould().dependOnClassesThat(resideInAnyPackage("javax.naming..", "javax.script.."))

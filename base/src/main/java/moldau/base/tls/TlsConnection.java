@@ -8,6 +8,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
@@ -345,6 +346,11 @@ final class TlsConnection implements Connection, Connection.Events {
     @Override
     public String certifiedName() {
         return certifiedName;
+    }
+
+    @Override
+    public SSLSession tlsSession() {
+        return engine.getSession();
     }
 
     @Override

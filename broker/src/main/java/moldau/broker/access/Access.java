@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.broker.connection.Request;
-import moldau.state.access.Authorizer;
+import moldau.broker.plugin.Judge;
 import moldau.state.access.Whom;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -23,23 +23,24 @@ public final class Access {
     private static final int NAMED_MAX = 10;
 
     private final ClusterImage image;
-    private final Authorizer authorizer;
+    private final Policy policy;
+    private final Judge judge;
     private final Whom whom;
     private final Request request;
     private List<String> refusals;
     private int refused;
 
-    /// @param authorizer with the rules of `image`
-    public Access(ClusterImage image, Authorizer authorizer, Request request) {
+    public Access(ClusterImage image, Policy policy, Request request) {
         this.image = image;
-        this.authorizer = authorizer;
+        this.policy = policy;
         this.whom = new Whom(request.principal().toString(), request.host());
         this.request = request;
+        this.judge = policy.judge(image, request, whom);
     }
 
     /// Whether there is nothing that the asker may not do.
     public boolean isUnbounded() {
-        return authorizer.superUsers().contains(whom.principal());
+        return policy.superUsers().contains(whom.principal());
     }
 
     /// Whether the asker is this principal, such as `User:alice`.
@@ -48,9 +49,10 @@ public final class Access {
     }
 
     /// Which topics the asker may read, now and later.
-    public Request.Readable readable(Policy policy) {
-        return (now, topic) -> policy.authorizer(now.acls())
-                .allows(whom, AclOperation.READ, ResourceType.TOPIC, topic);
+    public Request.Readable readable() {
+        if (policy.plugin() != null) return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic,
+                true);
+        return (now, topic) -> policy.rules(now).allows(whom, AclOperation.READ, ResourceType.TOPIC, topic);
     }
 
     /// Whether the asker may make a topic, by a right to the cluster or to its name.
@@ -72,7 +74,7 @@ public final class Access {
     }
 
     boolean may(AclOperation operation, ResourceType type, String name) {
-        if (sees(operation, type, name)) return true;
+        if (judge.allows(operation, type, name, true)) return true;
         if (refused++ < NAMED_MAX) {
             if (refusals == null) refusals = new ArrayList<>();
             refusals.add(operation + " " + type + " " + Printable.escape(name));
@@ -82,7 +84,7 @@ public final class Access {
 
     /// As [#may]; to be refused this is no event, for nobody asked by name.
     boolean sees(AclOperation operation, ResourceType type, String name) {
-        return authorizer.allows(whom, operation, type, name);
+        return judge.allows(operation, type, name, false);
     }
 
     boolean may(AclOperation operation) {
@@ -113,7 +115,7 @@ public final class Access {
 
     /// Whether there may be a topic that can be written.
     boolean mayWriteAny() {
-        return authorizer.allowsAny(whom, AclOperation.WRITE, ResourceType.TOPIC);
+        return judge.allowsAny(AclOperation.WRITE, ResourceType.TOPIC);
     }
 
     /// Those of `operations` (a bit each, KIP-430) that the asker may do.

@@ -4,19 +4,45 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
+import moldau.broker.connection.Request;
+import moldau.broker.plugin.Judge;
+import moldau.broker.plugin.PluginAuthorizer;
 import moldau.state.access.Authorizer;
-import moldau.state.cluster.Acls;
+import moldau.state.access.Whom;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.ResourceType;
 
 /// What a node's settings say about access: who may do everything, and what holds where no rule is.
-public record Policy(Set<String> superUsers, boolean isOpen) {
+///
+/// @param plugin decides in the place of all that; null without one
+public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer plugin) {
     /// @return null without an authorizer: then everybody may do everything
-    public static Policy of(Settings settings) {
+    public static Policy of(Settings settings, PluginAuthorizer plugin) {
+        if (plugin != null) return new Policy(Set.of(), false, plugin);
         if (settings.get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty()) return null;
         var superUsers = new LinkedHashSet<>(AccessSettings.superUsers(settings));
-        return new Policy(superUsers, AccessSettings.isOpenWithoutAcl(settings));
+        return new Policy(superUsers, AccessSettings.isOpenWithoutAcl(settings), null);
     }
 
-    public Authorizer authorizer(Acls acls) {
-        return new Authorizer(acls, superUsers, isOpen);
+    /// By the rules of the metadata.
+    private record ByRules(Authorizer rules, Whom whom) implements Judge {
+        @Override
+        public boolean allows(AclOperation operation, ResourceType type, String name, boolean isNamed) {
+            return rules.allows(whom, operation, type, name);
+        }
+
+        @Override
+        public boolean allowsAny(AclOperation operation, ResourceType type) {
+            return rules.allowsAny(whom, operation, type);
+        }
+    }
+
+    Judge judge(ClusterImage image, Request request, Whom whom) {
+        return plugin != null ? plugin.judge(request) : new ByRules(rules(image), whom);
+    }
+
+    Authorizer rules(ClusterImage image) {
+        return new Authorizer(image.acls(), superUsers, isOpen);
     }
 }

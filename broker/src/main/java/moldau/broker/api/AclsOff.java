@@ -1,7 +1,9 @@
 package moldau.broker.api;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import moldau.broker.access.Policy;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.wire.Errors;
@@ -20,11 +22,19 @@ final class AclsOff {
 
     private AclsOff() {}
 
-    /// Switched off, or handled: without an authorizer there are no rules.
+    /// Switched off, or handled: without an authorizer there are no rules, and a plug-in keeps its own.
     ///
+    /// @param policy null without an authorizer
     /// @param forwarded takes what changes them to the controller
-    static void into(Map<Api, Handler> table, boolean isOff, Handler describe, Handler forwarded) {
-        if (!isOff) {
+    static void into(Map<Api, Handler> table, Policy policy, Handler describe, Handler forwarded) {
+        if (policy != null && policy.plugin() != null) {
+            Handler asked = (request, responder) -> policy.plugin()
+                    .administer(request, Bodies.read(request, request.api()::readRequest))
+                    .thenAccept(answer -> request.loop().insist(() -> responder.send(answer::write)));
+            for (Api api : List.of(Api.DESCRIBE_ACLS, Api.CREATE_ACLS, Api.DELETE_ACLS)) table.put(api, asked);
+            return;
+        }
+        if (policy != null) {
             table.put(Api.DESCRIBE_ACLS, describe);
             table.put(Api.CREATE_ACLS, forwarded);
             table.put(Api.DELETE_ACLS, forwarded);

@@ -20,6 +20,7 @@ import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.fetch.Fetch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.partition.Shards;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.ReplicaPlaces;
@@ -34,7 +35,8 @@ public final class BrokerApis {
     public record Parts(
             int nodeId, String clusterId, Settings settings, Shards shards, List<Local> locals,
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
-            DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients) {
+            DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
+            NodePlugins plugins) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -51,7 +53,7 @@ public final class BrokerApis {
         table.put(Api.FETCH, new Fetch(shards, parts.random(),
                 parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                 new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                        ReplicationSettings.isRackAware(parts.settings())))::handle);
+                        ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas()))::handle);
         table.put(Api.LIST_OFFSETS, new ListOffsets(shards));
         table.put(Api.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpoch(shards));
         table.put(Api.DESCRIBE_PRODUCERS, new DescribeProducers(shards));
@@ -80,12 +82,13 @@ public final class BrokerApis {
         transactions(table, parts);
         sasl(table);
         var forwarded = new Forwarded(parts.controller());
-        AclsOff.into(table, Policy.of(parts.settings()) == null, new DescribeAcls(images), forwarded);
+        Policy policy = Policy.of(parts.settings(), parts.plugins().authorizer());
+        AclsOff.into(table, policy, new DescribeAcls(images), forwarded);
         new DelegationTokens(parts.settings(), parts.controller(), images).into(table);
         for (Api api : Api.values()) if (api.forwarded() && api.onBroker()) table.putIfAbsent(api, forwarded);
         table.put(Api.API_VERSIONS, new ApiVersions(table.keySet(), parts.features(),
                 (cluster, node) -> cluster.equals(parts.clusterId()) && node == parts.nodeId()));
-        return Guarded.all(table, parts.settings(), images);
+        return Guarded.all(table, policy, images);
     }
 
     static void sasl(Map<Api, Handler> table) {

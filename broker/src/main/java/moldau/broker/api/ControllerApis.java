@@ -13,6 +13,7 @@ import moldau.broker.access.Policy;
 import moldau.broker.config.Configs;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.plugin.NodePlugins;
 import moldau.replication.raft.ReplicaKey;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Api;
@@ -28,7 +29,8 @@ public final class ControllerApis {
     /// @param image as of the last commit; asked on the controller's loop
     public record Parts(
             ReplicaKey self, Endpoint own, String clusterId, MetadataLog log, LocalChannel controller,
-            Supplier<ClusterImage> image, Settings settings, Configs configs, FeatureView features) {}
+            Supplier<ClusterImage> image, Settings settings, Configs configs, FeatureView features,
+            NodePlugins plugins) {}
 
     public static Map<Api, Handler> table(Parts parts) {
         var table = new EnumMap<Api, Handler>(Api.class);
@@ -53,13 +55,14 @@ public final class ControllerApis {
         table.put(Api.DESCRIBE_USER_SCRAM_CREDENTIALS, new DescribeScrams(_ -> parts.image().get()));
         BrokerApis.sasl(table);
         Function<Loop, ClusterImage> images = _ -> parts.image().get();
-        AclsOff.into(table, Policy.of(parts.settings()) == null, new DescribeAcls(images), asked);
+        Policy policy = Policy.of(parts.settings(), parts.plugins().authorizer());
+        AclsOff.into(table, policy, new DescribeAcls(images), asked);
         for (Api api : Api.values()) if (api.forwarded() && api.onController()) table.putIfAbsent(api, asked);
         table.put(Api.ENVELOPE, new Enclosed(
-                Guarded.all(table, parts.settings(), images), parts.controller()::isActive));
+                Guarded.all(table, policy, images), parts.controller()::isActive));
         table.put(Api.API_VERSIONS, new ApiVersions(
                 table.keySet(), parts.features(), (_, _) -> true));
-        return Guarded.all(table, parts.settings(), images);
+        return Guarded.all(table, policy, images);
     }
 
     /// What other nodes ask of the active controller.

@@ -36,7 +36,7 @@ final class Enclosed implements Handler {
         EnvelopeRequest envelope = Bodies.read(request, EnvelopeRequest::read);
         Principal principal;
         try {
-            principal = Principal.read(envelope.requestPrincipal());
+            principal = request.listener().authentication().passedOn(envelope.requestPrincipal());
         } catch (Malformed malformed) {
             refuse(responder, Errors.PRINCIPAL_DESERIALIZATION_FAILURE);
             return;

@@ -7,14 +7,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.Task;
-import moldau.base.settings.Settings;
 import moldau.broker.access.Access;
 import moldau.broker.access.Policy;
 import moldau.broker.access.Rights;
 import moldau.broker.access.Screened;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
-import moldau.state.access.Authorizer;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
@@ -39,11 +37,11 @@ final class Guarded implements Handler {
         this.right = Rights.of(api);
     }
 
-    /// The same table, guarded if the settings name an authorizer.
+    /// The same table, guarded if there is an authorizer.
     ///
+    /// @param policy null without one
     /// @param images as of now, on a loop
-    static Map<Api, Handler> all(Map<Api, Handler> table, Settings settings, Function<Loop, ClusterImage> images) {
-        Policy policy = Policy.of(settings);
+    static Map<Api, Handler> all(Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images) {
         if (policy == null) return table;
         var guarded = new EnumMap<Api, Handler>(Api.class);
         table.forEach((api, handler) -> guarded.put(api, Rights.of(api) instanceof Rights.Right.None
@@ -54,8 +52,7 @@ final class Guarded implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         ClusterImage image = images.apply(request.loop());
-        Authorizer authorizer = policy.authorizer(image.acls());
-        var access = new Access(image, authorizer, request);
+        var access = new Access(image, policy, request);
         if (access.isUnbounded()) {
             handler.handle(request, responder);
             return;
@@ -67,7 +64,7 @@ final class Guarded implements Handler {
             refuse(question, screened.refusal(), responder);
         } else if (screened.completed() == null) {
             if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
-                request.readingOnly(access.readable(policy));
+                request.readingOnly(access.readable());
             }
             if (api == Api.STREAMS_GROUP_HEARTBEAT) request.creatingOnly(access::mayCreate);
             handler.handle(request, responder);

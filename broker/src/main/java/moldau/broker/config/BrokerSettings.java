@@ -235,6 +235,11 @@ public final class BrokerSettings {
             TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
                     .note("Event loops that serve connections and partitions."));
 
+    /// Ours: without it no class is loaded by its name.
+    public static final Setting<String> MOLDAU_PLUGINS =
+            TABLE.add(ofString("moldau.plugins", "").internal()
+                    .note("The folder of plug-ins: a jar or a folder of jars for each."));
+
     /// Ours: for clusters that begin with one node and grow.
     public static final Setting<Boolean> MOLDAU_REPLICATION_FITS_CLUSTER =
             TABLE.add(ofBoolean("moldau.replication.fits.cluster", false).internal()

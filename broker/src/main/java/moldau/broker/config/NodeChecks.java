@@ -135,10 +135,7 @@ final class NodeChecks {
     /// What a file may ask for and this version does not have: better said at start than missed.
     private void checkUnsupported() {
         warnings.addAll(WithoutEffect.warnings(settings));
-        if (settings.isGiven(ReplicationSettings.REPLICA_SELECTOR_CLASS)
-                && !ReplicationSettings.isRackAware(settings)) {
-            warnings.add("replica.selector.class names a plug-in: Moldau loads none, it is ignored.");
-        }
+        warnings.addAll(PluginSettings.warnings(settings));
     }
 
     private void require(boolean holds, String complaint) {

@@ -200,6 +200,8 @@ final class NodeReading {
         }
         settings.unknown().forEach(unknown -> {
             if (AccessSettings.isOfAuthorizer(unknown.key()) || TierStoreSettings.has(settings, unknown.key())) return;
+            // Plug-ins have settings of their own; what looks like a typing error is still told.
+            if (PluginSettings.hasFolder(settings) && unknown.nearest().isEmpty()) return;
             if (!unknown.key().startsWith("listener.name.")) warnings.add(unknown.toString());
         });
     }

@@ -60,9 +60,11 @@ final class Protection {
         String authorizer = settings.get(AccessSettings.AUTHORIZER_CLASS_NAME);
         if (authorizer.isEmpty()) return;
         if (!authorizer.equals(AccessSettings.STANDARD_AUTHORIZER)) {
+            if (PluginSettings.hasFolder(settings)) return;
             complaints.add("authorizer.class.name asks for a plug-in that decides who may do what (" + authorizer
-                    + "). Moldau loads none and would let anybody read, change and delete everything. It has the"
-                    + " rules of " + AccessSettings.STANDARD_AUTHORIZER + " itself: name that. " + IF_TRUSTED);
+                    + "). Moldau loads none unless " + BrokerSettings.MOLDAU_PLUGINS.key() + " names their folder, and"
+                    + " would let anybody read, change and delete everything. It has the rules of "
+                    + AccessSettings.STANDARD_AUTHORIZER + " itself: name that, or the folder. " + IF_TRUSTED);
         }
         for (String each : AccessSettings.superUsers(settings)) {
             if (each.indexOf(':') > 0) continue;

@@ -82,7 +82,7 @@ public final class ReplicationSettings {
                     .note("Bytes per second copied between log directories."));
 
     /// Kafka's own selector is built in; others are plug-ins.
-    private static final String RACK_AWARE =
+    static final String RACK_AWARE =
             "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
     private ReplicationSettings() {}

@@ -14,9 +14,9 @@ import moldau.base.settings.Settings;
 ///
 /// A test holds that every setting is either obeyed or here.
 public final class WithoutEffect {
-    private static final String NO_PLUG_INS = "Moldau loads no plug-ins";
+    private static final String NO_PLUG_INS = "Moldau loads no plug-ins of this kind";
     private static final String TIER_BUILT_IN = "tiered storage is built in, and needs no plug-in";
-    private static final String NO_METRICS = "Moldau has no metrics for reporters yet";
+    private static final String NO_METRICS = "metrics are always counted, and in one way";
     private static final String NO_QUEUE =
             "there is no queue of requests: the next one of a connection waits "
             + "in its socket until the one before it is answered";
@@ -65,7 +65,6 @@ public final class WithoutEffect {
                     "brokers reach the tier's metadata by their inter-broker listener"),
             Map.entry(AccessSettings.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS.key(),
                     "expired tokens go when others come"),
-            Map.entry(AccessSettings.PRINCIPAL_BUILDER_CLASS.key(), NO_PLUG_INS),
             Map.entry(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
             Map.entry(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
             Map.entry(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
@@ -87,12 +86,8 @@ public final class WithoutEffect {
             Map.entry(SecuritySettings.SSL_ENGINE_FACTORY_CLASS.key(), NO_PLUG_INS),
             Map.entry(SecuritySettings.SSL_SECURE_RANDOM_IMPLEMENTATION.key(),
                     "the JDK's own source of randomness is used"),
-            Map.entry(BrokerSettings.ALTER_CONFIG_POLICY_CLASS_NAME.key(), NO_PLUG_INS),
-            Map.entry(BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS.key(), NO_PLUG_INS),
             Map.entry(BrokerSettings.CONFIG_PROVIDERS.key(), "it counts in the file of a node only, and for that file"),
-            Map.entry(BrokerSettings.CREATE_TOPIC_POLICY_CLASS_NAME.key(), NO_PLUG_INS),
             Map.entry("kafka.metrics.", NO_METRICS),
-            Map.entry(BrokerSettings.METRIC_REPORTERS.key(), NO_METRICS),
             Map.entry("metrics.", NO_METRICS),
             Map.entry("controller.performance.", NO_METRICS),
             Map.entry("queued.max.", NO_QUEUE),

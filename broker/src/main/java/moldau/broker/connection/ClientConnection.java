@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import javax.net.ssl.SSLSession;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
@@ -159,17 +160,18 @@ public final class ClientConnection implements Connection.Events {
         connection = it;
         lastActiveNanos = clock.nowNanos();
         all.opened(this);
-        if (!it.certifiedName().isEmpty()) recognize(it.certifiedName());
+        try {
+            principal = listener.authentication().recognized(it);
+        } catch (Malformed nameless) {
+            all.refused(this, nameless.getMessage());
+            closing = true;
+            close();
+        }
     }
 
-    private void recognize(String subject) {
-        Principal certified = listener.authentication().certified(subject);
-        if (certified != null) {
-            principal = certified;
-            return;
-        }
-        all.refused(this, "ssl.principal.mapping.rules have no name for " + subject);
-        close();
+    /// @return null without TLS
+    public SSLSession tlsSession() {
+        return connection.tlsSession();
     }
 
     @Override

@@ -1,12 +1,20 @@
 package moldau.broker.connection;
 
+import moldau.base.Network.Connection;
+import moldau.broker.config.SecurityProtocol;
+
 /// How those who come by one listener prove who they are. Shared by all loops.
 public interface ListenerAuthentication {
     /// Everybody may come in, and says nothing of itself.
     ListenerAuthentication OPEN = new ListenerAuthentication() {
         @Override
-        public Principal certified(String subject) {
-            return new Principal("User", subject, false);
+        public SecurityProtocol protocol() {
+            return SecurityProtocol.PLAINTEXT;
+        }
+
+        @Override
+        public Principal recognized(Connection it) {
+            return Principal.ANONYMOUS;
         }
 
         @Override
@@ -20,8 +28,19 @@ public interface ListenerAuthentication {
         }
     };
 
-    /// Whose connection it is by its certificate; null if no rule names it.
-    Principal certified(String subject);
+    SecurityProtocol protocol();
+
+    /// Whose a new connection is before any log-in: by its certificate, by a plug-in, or nobody's in particular.
+    ///
+    /// @throws Malformed if it has to be somebody's and cannot be named
+    Principal recognized(Connection it);
+
+    /// A principal that a broker has passed on by this listener.
+    ///
+    /// @throws Malformed if it is none
+    default Principal passedOn(byte[] bytes) {
+        return Principal.read(bytes);
+    }
 
     /// Who answers a new connection until it has logged in ([ClientConnection#letIn]); null where nobody has to.
     Login login(ClientConnection client);

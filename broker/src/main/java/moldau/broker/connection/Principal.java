@@ -15,11 +15,27 @@ import moldau.wire.message.DefaultPrincipalData;
 ///
 /// @param type `User`, unless a plug-in knows better
 /// @param byToken known by a delegation token
-public record Principal(String type, String name, boolean byToken) {
+/// @param made what a plug-in has made of it, which may know more than a name; null without one
+public record Principal(String type, String name, boolean byToken, Made made) {
     /// Who has not said who it is.
     public static final Principal ANONYMOUS = new Principal("User", "ANONYMOUS", false);
 
     private static final int VERSION = 0;
+
+    /// A principal as its plug-in has it.
+    public interface Made {
+        /// As it goes between nodes; empty if the plug-in fails, which no node takes for a principal.
+        byte[] toBytes();
+    }
+
+    public Principal(String type, String name, boolean byToken) {
+        this(type, name, byToken, null);
+    }
+
+    /// Whether it is the same user, known in the same way.
+    public boolean isSame(Principal other) {
+        return type.equals(other.type) && name.equals(other.name) && byToken == other.byToken;
+    }
 
     /// @param bytes null is nobody's name
     /// @throws Malformed if it is none
@@ -31,6 +47,7 @@ public record Principal(String type, String name, boolean byToken) {
     }
 
     public byte[] toBytes() {
+        if (made != null) return made.toBytes();
         var out = new WireWriter().begin();
         out.int16(VERSION);
         new DefaultPrincipalData(type, name, byToken).write(out, VERSION);

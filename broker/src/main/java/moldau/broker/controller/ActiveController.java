@@ -1,5 +1,7 @@
 package moldau.broker.controller;
 
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import moldau.base.Clock;
@@ -9,6 +11,9 @@ import moldau.state.Machine;
 import moldau.state.Refusal;
 import moldau.state.Runtime;
 import moldau.state.cluster.Controller;
+import moldau.state.cluster.Problem;
+import moldau.state.cluster.Vetting;
+import moldau.wire.Errors;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.record.MetadataRecord;
@@ -20,6 +25,7 @@ public final class ActiveController {
     private final Clock clock;
     private final Runtime<MetadataRecord> runtime;
     private final Questions questions;
+    private final Vettings vettings;
     private final LongSupplier nextOffset;
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
@@ -34,6 +40,7 @@ public final class ActiveController {
         this.clock = clock;
         this.runtime = runtime;
         this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock::wallMs);
+        this.vettings = vettings;
         this.nextOffset = nextOffset;
     }
 
@@ -45,8 +52,18 @@ public final class ActiveController {
     }
 
     public void ask(Asker asker, Request question, int version, Consumer<Response> reply) {
-        questions.ask(asker, question, version, clock.nowMs(), nextOffset.getAsLong(), reply);
-        setTimer();
+        Consumer<Map<Vetting.Change, Problem>> decide = verdicts -> {
+            if (ended) {
+                reply.accept(Unanswered.any(question, Errors.NOT_CONTROLLER));
+                return;
+            }
+            questions.ask(asker, question, vettings.of(asker, question.api(), version, verdicts), clock.nowMs(),
+                    nextOffset.getAsLong(), reply);
+            setTimer();
+        };
+        Set<Vetting.Change> changes = questions.rehearse(asker, question);
+        if (changes.isEmpty()) decide.accept(Map.of());
+        else vettings.judge(changes, decide);
     }
 
     /// The log is committed up to `endOffset`.

@@ -35,6 +35,8 @@ public final class LeaderChannel implements ControllerChannel {
     private final LocalChannel here;
     private final Supplier<Endpoint> leader;
     private final Peers alive;
+    private final Peers own;
+    /// Apart from what the node asks for itself: answers come in order, and a policy may take long over one.
     private final Peers forwarding;
     private final Set<Asked> open = new LinkedHashSet<>();
     private boolean closed;
@@ -76,6 +78,7 @@ public final class LeaderChannel implements ControllerChannel {
         this.here = here;
         this.leader = leader;
         this.alive = new Peers(way);
+        this.own = new Peers(way);
         this.forwarding = new Peers(way);
     }
 
@@ -113,7 +116,8 @@ public final class LeaderChannel implements ControllerChannel {
         asked.at = at;
         Request message = asked.isForwarded()
                 ? Envelopes.seal(asked.asker, asked.question, asked.version) : asked.question;
-        Peers peers = asked.question instanceof BrokerHeartbeatRequest ? alive : forwarding;
+        Peers peers = asked.question instanceof BrokerHeartbeatRequest ? alive
+                : asked.question.api().forwarded() ? forwarding : own;
         peers.at(at).ask(message, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
@@ -205,6 +209,7 @@ public final class LeaderChannel implements ControllerChannel {
         closed = true;
         open.clear();
         alive.close();
+        own.close();
         forwarding.close();
     }
 }

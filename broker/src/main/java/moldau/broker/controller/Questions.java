@@ -1,5 +1,7 @@
 package moldau.broker.controller;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import moldau.broker.connection.Asker;
@@ -8,6 +10,8 @@ import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Runtime;
 import moldau.state.cluster.Controller;
+import moldau.state.cluster.Problem;
+import moldau.state.cluster.Vetting;
 import moldau.wire.Errors;
 import moldau.wire.message.*;
 import moldau.wire.record.MetadataRecord;
@@ -36,9 +40,29 @@ final class Questions {
         Decision<MetadataRecord, A> decide(Controller controller);
     }
 
+    /// The changes of a question that take long to judge. It is decided for nothing: a decision changes nothing until
+    /// its records are appended.
+    Set<Vetting.Change> rehearse(Asker asker, Request question) {
+        if (!vettings.wantsRehearsal(question.api())) return Set.of();
+        var changes = new LinkedHashSet<Vetting.Change>();
+        Vetting noting = change -> {
+            if (vettings.takesLong(change)) changes.add(change);
+            return Problem.NONE;
+        };
+        switch (question) {
+            case CreateTopicsRequest it -> controller.createTopics(it, _ -> false, noting);
+            case IncrementalAlterConfigsRequest it -> controller.incrementalAlterConfigs(it, asker.isDirect(), noting);
+            case AlterConfigsRequest it -> controller.alterConfigs(it, asker.isDirect(), noting);
+            case AlterClientQuotasRequest it -> controller.alterClientQuotas(it, noting);
+            default -> throw new AssertionError("nothing to rehearse: " + question.api());
+        }
+        return changes;
+    }
+
     /// Asks on the controller's loop; `reply` gets the answer when it is committed.
-    void ask(Asker asker, Request question, int version, long nowMs, long nextOffset, Consumer<Response> reply) {
-        Vettings.OfQuestion vetting = vettings.of(asker, question.api(), version);
+    void ask(
+            Asker asker, Request question, Vettings.OfQuestion vetting, long nowMs, long nextOffset,
+            Consumer<Response> reply) {
         switch (question) {
             case CreateTopicsRequest it -> ask(nowMs, it,
                     answer -> reply.accept(((CreateTopicsResponse) answer).withThrottleTimeMs(vetting.bill().settle())),
@@ -80,7 +104,7 @@ final class Questions {
             case ListPartitionReassignmentsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.listPartitionReassignments(it));
             case AlterClientQuotasRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.alterClientQuotas(it));
+                    controller -> controller.alterClientQuotas(it, vetting));
             case AlterUserScramCredentialsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.alterUserScramCredentials(it));
             case CreateDelegationTokenRequest it -> ask(nowMs, it, reply, controller ->

@@ -1,23 +1,86 @@
 package moldau.broker.controller;
 
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import moldau.base.Addresses;
+import moldau.base.Loop;
+import moldau.base.World;
 import moldau.broker.connection.Asker;
+import moldau.broker.plugin.ChangePolicy;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.MutationBill;
 import moldau.state.cluster.Problem;
 import moldau.state.cluster.Vetting;
+import moldau.wire.Errors;
 import moldau.wire.message.Api;
 
-/// What a node has to say to the changes that its controller is asked for.
-public record Vettings(ClientQuotas quotas) {
+/// What a node has to say to the changes that its controller is asked for. Quotas answer at once. Policies and the
+/// name service may take long and must not hold up the controller's loop, so they are asked beforehand, about the
+/// changes that a rehearsal of the question has shown. On that loop.
+///
+/// @param policy null without one
+public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
     /// Of one question.
-    record OfQuestion(MutationBill bill) implements Vetting {
+    ///
+    /// @param verdicts on the changes that were asked about beforehand
+    record OfQuestion(Vettings all, MutationBill bill, Map<Change, Problem> verdicts) implements Vetting {
         @Override
-        public Problem partitions(int count) {
-            return bill.pay(count);
+        public Problem vet(Change change) {
+            if (change instanceof OfPartitions(int count)) return bill.pay(count);
+            if (!all.takesLong(change)) return Problem.NONE;
+            return verdicts.getOrDefault(change, new Problem(
+                    Errors.REQUEST_TIMED_OUT, "The cluster changed while this was being checked: try again."));
         }
     }
 
-    OfQuestion of(Asker asker, Api api, int version) {
-        return new OfQuestion(quotas.mutations(asker, api, version));
+    OfQuestion of(Asker asker, Api api, int version, Map<Vetting.Change, Problem> verdicts) {
+        return new OfQuestion(this, quotas.mutations(asker, api, version), verdicts);
+    }
+
+    /// Whether a question of this kind may hold a change that takes long to judge.
+    boolean wantsRehearsal(Api api) {
+        return switch (api) {
+            case CREATE_TOPICS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> policy != null;
+            case ALTER_CLIENT_QUOTAS -> true;
+            default -> false;
+        };
+    }
+
+    boolean takesLong(Vetting.Change change) {
+        return switch (change) {
+            case Vetting.OfTopic _, Vetting.OfConfigs _ -> policy != null && policy.judges(change);
+            case Vetting.OfHost(String name) -> Addresses.bytes(name) == null;
+            case Vetting.OfPartitions _ -> false;
+        };
+    }
+
+    /// @param changes that take long; at least one
+    /// @param done runs on the controller's loop, later
+    void judge(Collection<Vetting.Change> changes, Consumer<Map<Vetting.Change, Problem>> done) {
+        Loop loop = world.loops().controller();
+        var asked = new HashMap<Vetting.Change, CompletableFuture<Problem>>();
+        for (Vetting.Change each : changes) {
+            asked.put(each, each instanceof Vetting.OfHost(String name) ? lookUp(name, loop) : policy.judge(each));
+        }
+        CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new)).thenRun(() -> loop.insist(() -> {
+            var verdicts = new HashMap<Vetting.Change, Problem>();
+            asked.forEach((change, verdict) -> verdicts.put(change, verdict.join()));
+            done.accept(verdicts);
+        }));
+    }
+
+    private CompletableFuture<Problem> lookUp(String host, Loop loop) {
+        var unknown = new Problem(Errors.INVALID_REQUEST, host + " is not a valid IP or resolvable host.");
+        var verdict = new CompletableFuture<Problem>();
+        // No name under `invalid` exists, and name servers are not to be asked for one (RFC 6761).
+        if (("." + host.toLowerCase(Locale.ROOT)).matches(".*\\.invalid\\.?")) verdict.complete(unknown);
+        else world.work().run(this, () -> {
+            if (!world.network().addresses(host).isEmpty()) verdict.complete(Problem.NONE);
+        }, loop, _ -> verdict.complete(unknown));
+        return verdict;
     }
 }

@@ -11,6 +11,7 @@ import moldau.broker.fetch.FetchSession.Key;
 import moldau.broker.fetch.FetchSessions.Found;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.plugin.ReplicaChooser;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
 import moldau.wire.WireReader;
@@ -34,7 +35,12 @@ public final class Fetch {
     /// @param self this broker
     /// @param bytesMax `fetch.max.bytes`
     /// @param byRack consumers are sent to the replica in their rack (`replica.selector.class`)
-    public record Choice(int self, int bytesMax, boolean byRack) {}
+    /// @param chooser a plug-in that sends them where it likes; null without one
+    public record Choice(int self, int bytesMax, boolean byRack, ReplicaChooser chooser) {
+        boolean sendsToFollowers() {
+            return byRack || chooser != null;
+        }
+    }
 
     /// @param sessionsMax `max.incremental.fetch.session.cache.slots`
     public Fetch(Shards shards, Random random, int sessionsMax, Choice choice) {
@@ -133,9 +139,10 @@ public final class Fetch {
 
     private Reading.Reader reader(Request request, FetchRequest body, int follower) {
         boolean mayAskFollowers = follower < 0 && request.version() >= FOLLOWER_READS;
-        boolean choose = choice.byRack() && mayAskFollowers && !body.rackId().isEmpty();
+        boolean choose = mayAskFollowers && (choice.chooser() != null || choice.byRack() && !body.rackId().isEmpty());
         return new Reading.Reader(follower, body.replicaState().replicaEpoch(), mayAskFollowers,
-                choice.byRack(), choose ? new Nearby(choice.self(), body.rackId()) : null,
+                choice.sendsToFollowers(),
+                choose ? new Nearby(choice.self(), body.rackId(), choice.chooser(), request) : null,
                 follower < 0 ? request.readable() : null);
     }
 

@@ -87,8 +87,7 @@ final class Lookup {
         boolean tellsAborted = terms.committedOnly() && !follower;
         if (tellsAborted) asked.aborted = List.of();
         if (terms.reader().nearby() != null && partition.isLeader()) {
-            asked.preferredReplica = terms.reader().nearby()
-                    .replica(shard.image(), partition.leading(), asked.fetchOffset);
+            asked.preferredReplica = terms.reader().nearby().replica(shard, partition, asked);
             if (asked.preferredReplica >= 0) return;
         }
         if (asked.fetchOffset >= upTo || terms.isOverQuota()) return;

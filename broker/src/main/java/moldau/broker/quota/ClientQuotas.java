@@ -34,6 +34,7 @@ public final class ClientQuotas implements Bill.Source {
     private static final int VERIFICATIONS = 4;
 
     private final Clock clock;
+    private final QuotaRules plugin;
     private final int windowMs;
     private final double burstSeconds;
     private final Map<QuotaKind, QuotaBuckets> buckets = new EnumMap<>(QuotaKind.class);
@@ -44,8 +45,11 @@ public final class ClientQuotas implements Bill.Source {
     /// Null while nobody has a quota.
     private volatile QuotaRules rules;
 
-    public ClientQuotas(Clock clock, Settings settings) {
+    /// @param plugin says which quota holds for users and clients, in the place of the metadata; null without one
+    public ClientQuotas(Clock clock, Settings settings, QuotaRules plugin) {
         this.clock = clock;
+        this.plugin = plugin;
+        this.rules = plugin;
         int windowSeconds = settings.get(BrokerSettings.QUOTA_WINDOW_SIZE_SECONDS);
         this.windowMs = (int) Math.min(Integer.MAX_VALUE, windowSeconds * 1_000L);
         // Kafka measures over all samples but the one that has just begun: so much passes at once there, too.
@@ -65,6 +69,7 @@ public final class ClientQuotas implements Bill.Source {
         known = image.quotas();
         var now = new StoredQuotas(known);
         stored = now;
+        if (plugin != null) return;
         rules = now.isEmpty() ? null : now;
         for (QuotaKind kind : QuotaKind.values()) if (!now.has(kind)) buckets.get(kind).clear();
     }

@@ -10,8 +10,6 @@ import java.util.function.BiConsumer;
 final class QuotaBuckets {
     /// Beyond so many that are in use at once, newcomers share one.
     static final int BUCKETS_MAX = 50_000;
-    /// Names that begin with the same so many characters share one.
-    static final int TAG_CHARS_MAX = 512;
 
     private static final List<String> OVERFLOW = List.of("overflow", "true");
     private static final long SECOND = 1_000_000_000L;
@@ -34,7 +32,7 @@ final class QuotaBuckets {
 
     private synchronized QuotaBucket begin(QuotaRules.Grant grant, long nowNanos) {
         List<String> tags = grant.tags().stream()
-                .map(each -> each.length() > TAG_CHARS_MAX ? each.substring(0, TAG_CHARS_MAX) : each).toList();
+                .map(each -> each.substring(0, Math.min(each.length(), QuotaRules.TAG_CHARS_MAX))).toList();
         boolean isFull = all.size() >= BUCKETS_MAX;
         if (nowNanos - sweptNanos >= (isFull ? SECOND : IDLE_NANOS)) sweep(isFull ? 0 : IDLE_NANOS, nowNanos);
         return all.computeIfAbsent(all.size() >= BUCKETS_MAX && !all.containsKey(tags) ? OVERFLOW : tags,

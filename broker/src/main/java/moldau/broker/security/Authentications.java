@@ -9,8 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import moldau.base.Kerberos;
+import moldau.base.Network.Connection;
 import moldau.base.Work;
 import moldau.base.World;
+import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
@@ -23,6 +25,8 @@ import moldau.broker.config.TokenSettings;
 import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.ListenerAuthentication;
 import moldau.broker.connection.Principal;
+import moldau.broker.plugin.NodePlugins;
+import moldau.broker.plugin.PrincipalMaker;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.Credentials;
@@ -44,9 +48,11 @@ public final class Authentications {
     private final Map<String, ListenerAuthentication> byName = new ConcurrentHashMap<>();
     private final List<IssuerKeys> issuers = new CopyOnWriteArrayList<>();
     private final ScramUsers users;
+    private final NodePlugins plugins;
 
     /// @throws SettingsRefused if a listener is to ask for a log-in and cannot
-    public Authentications(World world, NodeSettings node) {
+    public Authentications(World world, NodeSettings node, NodePlugins plugins) {
+        this.plugins = plugins;
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
@@ -59,29 +65,49 @@ public final class Authentications {
     /// What stands behind a listener.
     ///
     /// @param mechanisms empty where nobody has to log in
+    /// @param maker has the last word on who a client is; null without such a plug-in
     private record Guarded(
-            CertificateNames names, Map<String, Supplier<Exchange>> mechanisms, int frameBytesMax,
-            SaslLogin.Terms terms, Work work)
+            SecurityProtocol protocol, CertificateNames names, Map<String, Supplier<Exchange>> mechanisms,
+            PrincipalMaker maker, int frameBytesMax, SaslLogin.Terms terms, Work work)
             implements ListenerAuthentication {
         @Override
-        public Principal certified(String subject) {
-            String name = names.of(subject);
-            return name == null ? null : new Principal("User", name, false);
+        public Principal recognized(Connection it) {
+            if (maker != null) return mechanisms.isEmpty() ? made(it) : Principal.ANONYMOUS;
+            if (it.certifiedName().isEmpty()) return Principal.ANONYMOUS;
+            String name = names.of(it.certifiedName());
+            if (name == null) throw new Malformed("ssl.principal.mapping.rules have no name for " + it.certifiedName());
+            return new Principal("User", name, false);
+        }
+
+        private Principal made(Connection it) {
+            var made = maker.make(new PrincipalMaker.Arrival(protocol, it.peer().host(), it.tlsSession(), null, null));
+            if (made == null) throw new Malformed(SaslLogin.NAMELESS);
+            return made;
+        }
+
+        @Override
+        public Principal passedOn(byte[] bytes) {
+            return maker == null ? Principal.read(bytes) : maker.read(bytes);
         }
 
         @Override
         public Login login(ClientConnection client) {
-            return mechanisms.isEmpty() ? null : new SaslLogin(client, mechanisms, terms, work);
+            if (mechanisms.isEmpty()) return null;
+            if (maker == null) return new SaslLogin(client, mechanisms, terms, work, (_, user) -> user);
+            return new SaslLogin(client, mechanisms, terms, work, (mechanism, user) -> maker.make(
+                    new PrincipalMaker.Arrival(protocol, client.peer().host(), client.tlsSession(), mechanism, user)));
         }
     }
 
     private ListenerAuthentication authentication(World world, Listener listener, Settings all) {
-        if (listener.protocol() == SecurityProtocol.PLAINTEXT) return ListenerAuthentication.OPEN;
+        SecurityProtocol protocol = listener.protocol();
+        PrincipalMaker maker = plugins.principals(listener.name());
+        if (protocol == SecurityProtocol.PLAINTEXT && maker == null) return ListenerAuthentication.OPEN;
         Settings own = ListenerSettings.of(all, listener.name());
-        boolean isSasl = listener.protocol() != SecurityProtocol.SSL;
+        boolean isSasl = protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
         try {
-            return new Guarded(new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
-                    isSasl ? mechanisms(world, own, listener) : Map.of(),
+            return new Guarded(protocol, new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
+                    isSasl ? mechanisms(world, own, listener) : Map.of(), maker,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
                             Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS))),

@@ -6,6 +6,7 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.plugin.NodePlugins;
 
 /// What stands between this node and everybody else: how bytes travel, and who may log in.
 public final class Guards {
@@ -26,8 +27,8 @@ public final class Guards {
     /// As the settings ask for. Blocks: keys and certificates are read.
     ///
     /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
-    public static Guards of(World world, NodeSettings node) {
-        return new Guards(world, new ListenerNetworks(world, node), new Authentications(world, node));
+    public static Guards of(World world, NodeSettings node, NodePlugins plugins) {
+        return new Guards(world, new ListenerNetworks(world, node), new Authentications(world, node, plugins));
     }
 
     /// Looks from now on whether keys were exchanged. On the controller's loop.

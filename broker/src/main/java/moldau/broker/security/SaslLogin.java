@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import moldau.base.Printable;
 import moldau.base.Work;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.ListenerAuthentication;
+import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.wire.Errors;
@@ -32,12 +34,16 @@ import org.slf4j.LoggerFactory;
 ///
 /// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
 final class SaslLogin implements ListenerAuthentication.Login {
+    static final String NAMELESS = "the plug-in of principal.builder.class cannot say whose connection this is";
+
     private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
 
     private final ClientConnection client;
     private final Map<String, Supplier<Exchange>> mechanisms;
     private final Terms terms;
     private final Work work;
+    private final BiFunction<String, Principal, Principal> naming;
+    private String mechanism;
     private Exchange exchange;
     private boolean isBare;
 
@@ -47,7 +53,11 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
-    SaslLogin(ClientConnection client, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work) {
+    /// @param naming says, given a mechanism and who has proved itself by it, whose the connection is; null: nobody's
+    SaslLogin(
+            ClientConnection client, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work,
+            BiFunction<String, Principal, Principal> naming) {
+        this.naming = naming;
         this.client = client;
         this.mechanisms = mechanisms;
         this.terms = terms;
@@ -91,6 +101,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
                     terms.delayMs(), "it repeats its log-in as clients before Kafka 1.0 could not");
         } else {
             exchange = chosen.get();
+            mechanism = asked.mechanism();
             isBare = request.version() == 0;
             if (isBare && exchange.lane() != null) {
                 client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
@@ -108,7 +119,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     @Override
     public void handleBare(byte[] proof) {
-        switch (said(exchange, proof)) {
+        switch (named(said(exchange, proof))) {
             case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(bytes);
             case Exchange.Said.Proved proved -> {
                 exchange = null;
@@ -144,8 +155,15 @@ final class SaslLogin implements ListenerAuthentication.Login {
         }
     }
 
+    private Exchange.Said named(Exchange.Said said) {
+        if (!(said instanceof Exchange.Said.Proved proved)) return said;
+        Principal principal = naming.apply(mechanism, proved.principal());
+        return principal == null ? new Exchange.Said.Refused("Authentication failed: " + NAMELESS)
+                : new Exchange.Said.Proved(proved.bytes(), principal, proved.lifetimeMs());
+    }
+
     private void answer(Exchange.Said said, Responder responder) {
-        switch (said) {
+        switch (named(said)) {
             case Exchange.Said.Challenge(byte[] bytes) ->
                     responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(bytes)::write);
             case Exchange.Said.Proved proved -> letIn(proved, responder);
@@ -155,7 +173,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     private void letIn(Exchange.Said.Proved proved, Responder responder) {
         exchange = null;
-        if (client.isIn() && !client.principal().equals(proved.principal())) {
+        if (client.isIn() && !client.principal().isSame(proved.principal())) {
             refuse(responder, "Cannot change principals during re-authentication from "
                     + client.principal() + " to " + proved.principal());
             return;

@@ -53,7 +53,7 @@ class ClientQuotasTest {
     private final World server = universe.host("server").boot();
     private final World clients = universe.host("clients").boot();
     private final ClientQuotas quotas = new ClientQuotas(server.clock(),
-            ((NodeSettings.Read.Good) NodeSettings.development(Map.of())).node().settings());
+            ((NodeSettings.Read.Good) NodeSettings.development(Map.of())).node().settings(), null);
     private final List<Request> handled = new ArrayList<>();
     private final List<Integer> readable = new ArrayList<>();
     private Sorted<QuotaEntity, Sorted<String, Double>> set = Sorted.empty();

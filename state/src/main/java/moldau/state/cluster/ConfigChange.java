@@ -185,7 +185,7 @@ final class ConfigChange {
     private Problem vet(ConfigResource resource, Map<String, String> after, Iterable<String> named) {
         var asked = new TreeMap<String, String>();
         for (String name : named) asked.put(name, after.get(name));
-        return vetting.configs(resource, asked);
+        return vetting.vet(new Vetting.OfConfigs(resource, asked));
     }
 
     /// Brokers of older versions would not know what it means (KIP-1066), and only a broker knows its

@@ -197,7 +197,12 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, AlterClientQuotasResponse> alterClientQuotas(
             AlterClientQuotasRequest request) {
-        return new QuotaChange(scene()).decide(request);
+        return alterClientQuotas(request, Vetting.NONE);
+    }
+
+    public Decision<MetadataRecord, AlterClientQuotasResponse> alterClientQuotas(
+            AlterClientQuotasRequest request, Vetting vetting) {
+        return new QuotaChange(scene(), vetting).decide(request);
     }
 
     public Decision<MetadataRecord, AlterUserScramCredentialsResponse> alterUserScramCredentials(

@@ -67,7 +67,7 @@ final class PartitionCreation {
         return switch (assigned) {
             case Assignments.Assigned.Refused(Problem why) -> why;
             case Assignments.Assigned.To(List<Ids> replicas) -> {
-                Problem problem = vetting.partitions(more);
+                Problem problem = vetting.vet(new Vetting.OfPartitions(more));
                 if (!problem.isNone()) yield problem;
                 for (int i = 0; i < more; i++) {
                     records.add(Assignments.record(scene, topic.id(), had + i, replicas.get(i)));

@@ -30,10 +30,12 @@ final class QuotaChange {
             CONNECTION_RATE, (long) Integer.MAX_VALUE);
 
     private final Scene scene;
+    private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    QuotaChange(Scene scene) {
+    QuotaChange(Scene scene, Vetting vetting) {
         this.scene = scene;
+        this.vetting = vetting;
     }
 
     Decision<MetadataRecord, AlterClientQuotasResponse> decide(AlterClientQuotasRequest request) {
@@ -77,6 +79,12 @@ final class QuotaChange {
             Double was = had == null ? null : had.get(op.key());
             boolean isNew = op.remove() ? was != null : !Double.valueOf(op.value()).equals(was);
             if (isNew) changes.add(record(entity, op));
+        }
+        // The quota of a name that has gone can still be taken away.
+        QuotaEntity.Name host = parts.get(IP);
+        if (host != null && host.text() != null && entry.ops().stream().anyMatch(op -> !op.remove())) {
+            problem = vetting.vet(new Vetting.OfHost(host.text()));
+            if (!problem.isNone()) return problem;
         }
         records.addAll(changes);
         return Problem.NONE;

@@ -90,9 +90,9 @@ final class TopicCreation {
     private CreateTopicsResponse.Topic vetted(
             CreateTopicsRequest.Topic topic, Map<String, String> configs, List<Ids> replicas) {
         List<List<Integer>> chosen = topic.assignments().isEmpty() ? null : replicas.stream().map(Ids::toList).toList();
-        Problem problem = vetting.topic(new Vetting.Draft(
+        Problem problem = vetting.vet(new Vetting.OfTopic(
                 topic.name(), replicas.size(), (short) replicas.getFirst().size(), chosen, configs));
-        if (problem.isNone()) problem = vetting.partitions(replicas.size());
+        if (problem.isNone()) problem = vetting.vet(new Vetting.OfPartitions(replicas.size()));
         return problem.isNone()
                 ? created(topic.name(), configs, replicas) : refused(topic.name(), problem.code(), problem.message());
     }

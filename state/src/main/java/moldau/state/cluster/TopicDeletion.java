@@ -96,7 +96,7 @@ final class TopicDeletion {
     }
 
     private DeleteTopicsResponse.Topic delete(TopicImage topic) {
-        Problem problem = vetting.partitions(topic.partitionCount());
+        Problem problem = vetting.vet(new Vetting.OfPartitions(topic.partitionCount()));
         if (problem.isNone()) records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
         return DeleteTopicsResponse.Topic.DEFAULT
                 .withName(topic.name())

@@ -3,31 +3,33 @@ package moldau.state.cluster;
 import java.util.List;
 import java.util.Map;
 
-/// Who has the last word on a change that the controller would make: the asker's quota, the operator's policies.
-/// Asked for each part of a request that has passed all other checks, also if the request only validates.
+/// Who has the last word on a change that the controller would make: the asker's quota, the operator's policies, the
+/// name service. Asked for each part of a request that has passed all other checks, also if the request only validates.
+@FunctionalInterface
 public interface Vetting {
     /// Objects to nothing.
-    Vetting NONE = new Vetting() {};
+    Vetting NONE = _ -> Problem.NONE;
 
-    /// A topic as it would be made.
+    Problem vet(Change change);
+
+    sealed interface Change {}
+
+    /// A topic would be made.
     ///
     /// @param assignments the brokers of each partition if the asker chose them; null if the controller did
     /// @param configs its own
-    record Draft(
+    record OfTopic(
             String name, int partitions, short replication, List<List<Integer>> assignments,
-            Map<String, String> configs) {}
-
-    default Problem topic(Draft draft) {
-        return Problem.NONE;
-    }
+            Map<String, String> configs) implements Change {}
 
     /// So many partitions would be made or deleted.
-    default Problem partitions(int count) {
-        return Problem.NONE;
-    }
+    record OfPartitions(int count) implements Change {}
 
     /// @param named the keys that the request names, with the values that they would have; null for none
-    default Problem configs(ConfigResource resource, Map<String, String> named) {
-        return Problem.NONE;
-    }
+    record OfConfigs(ConfigResource resource, Map<String, String> named) implements Change {}
+
+    /// A host would get a quota.
+    ///
+    /// @param name an address, or a name
+    record OfHost(String name) implements Change {}
 }

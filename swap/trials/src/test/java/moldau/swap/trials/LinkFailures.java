@@ -25,6 +25,7 @@ final class LinkFailures {
     private static final Pattern PUBLISHED = Pattern.compile("org/apache/kafka/(clients/(producer|consumer|admin)"
             + "|common(/(acl|config|config/provider|config/types|errors|header|metrics|metrics/stats|quota|resource"
             + "|serialization|security/(auth|oauthbearer|plain|scram|token/delegation)))?"
+            + "|common/replica|server/(authorizer|policy|quota)"
             + "|streams(/(?!internals)[a-z]+)*)/[\\w$]+");
     private static final Pattern TYPE = Pattern.compile("L(org/[^;]+);");
 

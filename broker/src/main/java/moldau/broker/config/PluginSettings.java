@@ -1,0 +1,46 @@
+package moldau.broker.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import moldau.base.settings.Setting;
+import moldau.base.settings.Settings;
+
+/// Which classes the settings of a node ask for that are not Kafka's own, whose work Moldau does itself.
+public final class PluginSettings {
+    private static final Set<String> BUILT_IN = Set.of(
+            AccessSettings.STANDARD_AUTHORIZER, ReplicationSettings.RACK_AWARE,
+            AccessSettings.PRINCIPAL_BUILDER_CLASS.preset(), BrokerSettings.METRIC_REPORTERS.preset().getFirst());
+
+    private PluginSettings() {}
+
+    /// Whether the operator allows classes to be loaded.
+    public static boolean hasFolder(Settings settings) {
+        return !settings.get(BrokerSettings.MOLDAU_PLUGINS).isEmpty();
+    }
+
+    /// @param setting whose value is the name of a class, or a list of them
+    public static List<String> classes(Settings settings, Setting<?> setting) {
+        var names = new ArrayList<String>();
+        for (String each : settings.text(setting).orElse("").split(",")) {
+            if (!each.isBlank() && !BUILT_IN.contains(each.strip())) names.add(each.strip());
+        }
+        return names;
+    }
+
+    /// A sentence for each that is asked for in vain, for want of the folder. An authorizer is not among them: without
+    /// that a node does not start.
+    static List<String> warnings(Settings settings) {
+        if (hasFolder(settings)) return List.of();
+        var warnings = new ArrayList<String>();
+        for (Setting<?> each : List.of(AccessSettings.PRINCIPAL_BUILDER_CLASS,
+                BrokerSettings.CREATE_TOPIC_POLICY_CLASS_NAME, BrokerSettings.ALTER_CONFIG_POLICY_CLASS_NAME,
+                BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS, BrokerSettings.METRIC_REPORTERS,
+                ReplicationSettings.REPLICA_SELECTOR_CLASS)) {
+            if (classes(settings, each).isEmpty()) continue;
+            warnings.add(each.key() + " has no effect: plug-ins are loaded only from the folder that "
+                    + BrokerSettings.MOLDAU_PLUGINS.key() + " names.");
+        }
+        return warnings;
+    }
+}

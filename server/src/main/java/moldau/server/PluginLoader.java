@@ -1,0 +1,42 @@
+package moldau.server;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.List;
+
+/// The classes of one plug-in. It sees the JDK and its own jars, and none of the node's libraries but the one for
+/// logging: so it may bring any version of any other. Kafka's classes are the adapter's; those that we do not have,
+/// such as its insides, a plug-in may bring itself.
+final class PluginLoader extends URLClassLoader {
+    private static final List<String> SHARED = List.of("org.apache.kafka.", "moldau.swap.", "org.slf4j.");
+    /// Of these insides we have a few members only, so a plug-in's own copy is the better one.
+    private static final List<String> PARTIAL =
+            List.of("org.apache.kafka.common.utils.Utils", "org.apache.kafka.clients.ClientUtils");
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final ClassLoader adapter;
+
+    PluginLoader(String name, URL[] places, ClassLoader adapter) {
+        super(name, places, ClassLoader.getPlatformClassLoader());
+        this.adapter = adapter;
+    }
+
+    /// Whether a class is in its own jars.
+    boolean has(String name) {
+        return findResource(file(name)) != null;
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        boolean isShared = SHARED.stream().anyMatch(name::startsWith) && adapter.getResource(file(name)) != null
+                && !(PARTIAL.contains(name.replaceFirst("\\$.*", "")) && has(name));
+        return isShared ? adapter.loadClass(name) : super.loadClass(name, resolve);
+    }
+
+    private static String file(String name) {
+        return name.replace('.', '/') + ".class";
+    }
+}

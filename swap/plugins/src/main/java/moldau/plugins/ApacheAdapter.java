@@ -1,0 +1,20 @@
+package moldau.plugins;
+
+import java.util.function.Function;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.plugin.NodePlugins;
+
+/// What a node makes by its name, to have the plug-ins that its settings ask for.
+public final class ApacheAdapter implements NodePlugins.Adapter {
+    @Override
+    public NodePlugins open(NodeSettings node, Function<String, Class<?>> classes) {
+        var all = new AdaptedPlugins(node, classes);
+        try {
+            all.make();
+            return all;
+        } catch (RuntimeException | Error e) {
+            all.close();
+            throw e;
+        }
+    }
+}

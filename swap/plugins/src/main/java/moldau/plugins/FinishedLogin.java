@@ -1,0 +1,44 @@
+package moldau.plugins;
+
+import javax.security.sasl.SaslServer;
+
+/// What a builder of principals may ask of a log-in that is over: by which mechanism, and of whom.
+record FinishedLogin(String mechanism, String user) implements SaslServer {
+    @Override
+    public String getMechanismName() {
+        return mechanism;
+    }
+
+    @Override
+    public String getAuthorizationID() {
+        return user;
+    }
+
+    @Override
+    public boolean isComplete() {
+        return true;
+    }
+
+    @Override
+    public Object getNegotiatedProperty(String name) {
+        return null;
+    }
+
+    @Override
+    public byte[] evaluateResponse(byte[] response) {
+        throw new IllegalStateException("The log-in is over.");
+    }
+
+    @Override
+    public byte[] unwrap(byte[] incoming, int offset, int length) {
+        throw new IllegalStateException("SASL protects nothing here: TLS does.");
+    }
+
+    @Override
+    public byte[] wrap(byte[] outgoing, int offset, int length) {
+        return unwrap(outgoing, offset, length);
+    }
+
+    @Override
+    public void dispose() {}
+}

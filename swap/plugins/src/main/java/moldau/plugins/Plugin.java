@@ -1,0 +1,260 @@
+package moldau.plugins;
+
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.broker.config.SettingsRefused;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A class that the operator has brought, and the only way into its code. Whatever a call throws ends here, and is
+/// logged and counted; one that is slow is logged; one that does not return makes the node unwell, with its stack in
+/// the log. A call finds the plug-in's own class loader as its thread's.
+final class Plugin<T> {
+    /// How long an asker waits for a call on the plug-in's own thread: less than brokers wait for the controller.
+    static final long PATIENCE_MS = 20_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Plugin.class);
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SLOW_NANOS = 100 * MILLISECOND;
+    private static final long STUCK_NANOS = 2_000 * MILLISECOND;
+    /// Between two lines of one kind, which could come with every request.
+    private static final long QUIET_NANOS = 10_000 * MILLISECOND;
+    /// More than the topics of one request.
+    private static final int WAITING_MAX = 20_000;
+    private static final String METADATA_AUTHORIZER = "org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer";
+    private static final Metric CALLS = total("calls-total", "Calls of a plug-in");
+    private static final Metric FAILURES = total("failures-total", "Calls of a plug-in that threw");
+    private static final Metric TIME = total("time-ms-total", "Milliseconds in the calls of a plug-in");
+
+    private final String setting;
+    private final Class<? extends T> type;
+    private final Map<Thread, Call> underWay = new ConcurrentHashMap<>();
+    private final LongAdder calls = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+    private final LongAdder nanos = new LongAdder();
+    private final AtomicLong failureToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final AtomicLong slownessToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final ThreadPoolExecutor own;
+
+    /// @param isTold that it is stuck; only the watch looks at it
+    private record Call(String what, long sinceNanos, AtomicBoolean isTold) {
+        boolean isStuck() {
+            return System.nanoTime() - sinceNanos > STUCK_NANOS;
+        }
+    }
+
+    private Plugin(String setting, Class<? extends T> type) {
+        this.setting = setting;
+        this.type = type;
+        this.own = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING_MAX),
+                Thread.ofPlatform().name("plugin-" + type.getSimpleName()).daemon().factory());
+    }
+
+    private static Metric total(String name, String help) {
+        return Metric.total("moldau.server", "Plugins", name, help);
+    }
+
+    /// Runs none of its code.
+    ///
+    /// @throws SettingsRefused if there is no such class, or it is not what the setting wants
+    static <T> Plugin<T> find(String setting, String name, Class<T> wanted, Function<String, Class<?>> classes) {
+        String subject = setting + " names " + name + ", but ";
+        Class<?> found;
+        try {
+            found = classes.apply(name);
+        } catch (SettingsRefused missing) {
+            throw SettingsRefused.because(subject + missing.getMessage());
+        } catch (LinkageError broken) {
+            throw SettingsRefused.because(subject + "it cannot be loaded: " + words(broken));
+        }
+        if (!wanted.isAssignableFrom(found)) {
+            throw SettingsRefused.because(subject + "that does not implement " + wanted.getName() + ".");
+        }
+        if (isA(found, METADATA_AUTHORIZER)) {
+            throw SettingsRefused.because(subject + "that keeps its rules through the insides of Apache's controller,"
+                    + " which Moldau does not have. An authorizer that is a plug-in keeps its rules itself.");
+        }
+        return new Plugin<>(setting, found.asSubclass(wanted));
+    }
+
+    private static boolean isA(Class<?> type, String name) {
+        return type != null && (type.getName().equals(name) || isA(type.getSuperclass(), name)
+                || Arrays.stream(type.getInterfaces()).anyMatch(each -> isA(each, name)));
+    }
+
+    /// A new instance. Within a call.
+    T make() throws ReflectiveOperationException {
+        return type.getConstructor().newInstance();
+    }
+
+    /// A call without which the node cannot start.
+    ///
+    /// @param what is called, for people
+    /// @throws SettingsRefused if it throws
+    <A> A begin(String what, Callable<A> code) {
+        return call(what, code, thrown -> {
+            throw SettingsRefused.because(refusal(what, thrown));
+        });
+    }
+
+    String refusal(String what, Throwable thrown) {
+        return setting + " names " + type.getName() + ", but " + what + " failed: " + words(thrown);
+    }
+
+    /// A call on this thread.
+    ///
+    /// @param otherwise is the answer if it throws
+    <A> A now(String what, Callable<A> code, A otherwise) {
+        return call(what, code, _ -> otherwise);
+    }
+
+    /// A call on the plug-in's own thread, after those before it.
+    ///
+    /// @param otherwise is the answer if it throws, or has not answered within [#PATIENCE_MS]
+    <A> CompletableFuture<A> later(String what, Callable<A> code, A otherwise) {
+        var answer = new CompletableFuture<A>();
+        boolean isTaken = soon(() -> {
+            if (!answer.isDone()) answer.complete(now(what, code, otherwise));
+        });
+        if (!isTaken) answer.complete(otherwise);
+        return answer.completeOnTimeout(otherwise, PATIENCE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Runs code of ours on the plug-in's own thread.
+    ///
+    /// @return false if too much waits for that
+    boolean soon(Runnable task) {
+        try {
+            own.execute(task);
+            return true;
+        } catch (RejectedExecutionException full) {
+            return false;
+        }
+    }
+
+    private <A> A call(String what, Callable<A> code, Function<Throwable, A> failed) {
+        Thread thread = Thread.currentThread();
+        ClassLoader loader = thread.getContextClassLoader();
+        boolean wasInterrupted = thread.isInterrupted();
+        var call = new Call(what, System.nanoTime(), new AtomicBoolean());
+        Call outer = underWay.put(thread, call);
+        thread.setContextClassLoader(type.getClassLoader());
+        try {
+            return code.call();
+        } catch (Exception | Error thrown) {
+            failed(what, thrown);
+            return failed.apply(thrown);
+        } finally {
+            // An interrupt that is left on a loop would close the next file of a log that it touches.
+            if (!wasInterrupted) Thread.interrupted();
+            thread.setContextClassLoader(loader);
+            if (outer == null) underWay.remove(thread);
+            else underWay.put(thread, outer);
+            ended(call, thread);
+        }
+    }
+
+    /// Logs and counts what went wrong in the plug-in.
+    void failed(String what, Throwable thrown) {
+        failures.increment();
+        if (isDue(failureToldNanos)) LOG.error("{} failed in {} (failures so far: {})", this, what, failures.sum(),
+                thrown);
+    }
+
+    private void ended(Call call, Thread thread) {
+        long took = System.nanoTime() - call.sinceNanos;
+        calls.increment();
+        nanos.add(took);
+        if (took > SLOW_NANOS && (call.isTold.get() || isDue(slownessToldNanos))) {
+            LOG.warn("{} held the thread {} for {} ms in {}", this, thread.getName(), took / MILLISECOND, call.what);
+        }
+    }
+
+    private static boolean isDue(AtomicLong toldNanos) {
+        long told = toldNanos.get();
+        long now = System.nanoTime();
+        return now - told >= QUIET_NANOS && toldNanos.compareAndSet(told, now);
+    }
+
+    /// Says once of each call that is stuck where it is.
+    void look() {
+        underWay.forEach((thread, call) -> {
+            if (!call.isStuck() || call.isTold.getAndSet(true)) return;
+            var where = new Throwable("where it is");
+            where.setStackTrace(thread.getStackTrace());
+            LOG.warn("{}", stuck(thread, call), where);
+        });
+    }
+
+    Stream<String> ailments() {
+        return underWay.entrySet().stream().filter(each -> each.getValue().isStuck())
+                .map(each -> stuck(each.getKey(), each.getValue()));
+    }
+
+    private String stuck(Thread thread, Call call) {
+        return this + " has not returned from " + call.what + " for "
+                + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - call.sinceNanos) + " s, and holds the thread "
+                + thread.getName();
+    }
+
+    void tell(Readings to) {
+        String[] tags = {"config", setting, "class", type.getName()};
+        to.value(CALLS, calls.sum(), tags);
+        to.value(FAILURES, failures.sum(), tags);
+        to.value(TIME, nanos.sum() / MILLISECOND, tags);
+    }
+
+    /// The tags that Kafka gives the metrics of a plug-in (KIP-877).
+    Map<String, String> tags() {
+        var tags = new LinkedHashMap<String, String>();
+        tags.put("config", setting);
+        tags.put("class", type.getSimpleName());
+        return tags;
+    }
+
+    /// Its jar or folder.
+    String origin() {
+        return type.getClassLoader().getName();
+    }
+
+    void stop() {
+        own.shutdownNow();
+    }
+
+    private static String words(Throwable thrown) {
+        return switch (thrown) {
+            case InvocationTargetException it -> words(it.getCause());
+            case ExceptionInInitializerError it when it.getCause() != null -> words(it.getCause());
+            case CompletionException it when it.getCause() != null -> words(it.getCause());
+            case NoClassDefFoundError it when it.getCause() instanceof ClassNotFoundException missing ->
+                    "it needs the class " + missing.getMessage()
+                            + ", which is neither in its own jars nor among Kafka's"
+                            + " public ones. Put the plug-in into a folder of its own, with the jar that has it.";
+            case NoSuchMethodException _, IllegalAccessException _, InstantiationException _ ->
+                    "it has to be a public class with a public constructor without parameters.";
+            default -> thrown.toString();
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "the plug-in " + type.getName() + " (" + setting + ")";
+    }
+}
