@@ -262,10 +262,10 @@ class NodeSettingsTest {
                 """);
 
         assertEquals(List.of(
-                "metric.reporters has no effect: Moldau has no metrics for reporters yet.",
                 "queued.max.request.bytes, queued.max.requests have no effect: there is no queue of requests: "
                         + "the next one of a connection waits in its socket until the one before it is answered.",
-                "transaction.state.log.load.buffer.size has no effect: logs are read in steps of fixed size."),
+                "transaction.state.log.load.buffer.size has no effect: logs are read in steps of fixed size.",
+                "metric.reporters has no effect: plug-ins are loaded only from the folder that moldau.plugins names."),
                 node.warnings());
     }
 
