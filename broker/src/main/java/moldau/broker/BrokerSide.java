@@ -141,8 +141,8 @@ final class BrokerSide {
             each.answer(BrokerApis.table(new BrokerApis.Parts(
                     node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                     needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients, needs.plugins())), admission,
-                            needs.quotas());
+                    world.random(), dirs, opener.places(), markers, clients, needs.plugins())),
+                    admission, needs.quotas());
         }
     }
 

@@ -50,8 +50,9 @@ public final class Access {
 
     /// Which topics the asker may read, now and later.
     public Request.Readable readable() {
-        if (policy.plugin() != null) return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic,
-                true);
+        if (policy.plugin() != null) {
+            return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
+        }
         return (now, topic) -> policy.rules(now).allows(whom, AclOperation.READ, ResourceType.TOPIC, topic);
     }
 

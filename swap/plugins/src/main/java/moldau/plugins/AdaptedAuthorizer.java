@@ -3,6 +3,7 @@ package moldau.plugins;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,29 +107,27 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         }
 
         @Override
-        public boolean allows(
-                moldau.wire.acl.AclOperation operation, moldau.wire.acl.ResourceType type, String name,
-                        boolean isNamed) {
+        public boolean allows(moldau.wire.acl.AclOperation what, moldau.wire.acl.ResourceType type, String name,
+                boolean isNamed) {
             if (!isReady || name == null) return false;
-            var action = new Action(AclOperation.fromCode(operation.code()),
-                    new ResourcePattern(ResourceType.fromCode(type.code()), name, PatternType.LITERAL), 1, isNamed,
-                            isNamed);
+            var resource = new ResourcePattern(ResourceType.fromCode(type.code()), name, PatternType.LITERAL);
+            var action = new Action(AclOperation.fromCode(what.code()), resource, 1, isNamed, isNamed);
             Boolean before = known.get(action);
             if (before != null) return before;
-            boolean may = plugin.now("authorize",
-                    () -> authorizer.authorize(client, List.of(action)).getFirst() == AuthorizationResult.ALLOWED,
-                            false);
+            boolean may = isAllowed("authorize", () -> authorizer.authorize(client, List.of(action)).getFirst());
             known.put(action, may);
             return may;
         }
 
         @Override
-        public boolean allowsAny(moldau.wire.acl.AclOperation operation, moldau.wire.acl.ResourceType type) {
-            return isReady && plugin.now("authorizeByResourceType", () -> AuthorizationResult.ALLOWED
-                    == authorizer.authorizeByResourceType(
-                            client, AclOperation.fromCode(operation.code()), ResourceType.fromCode(type.code())),
-                                    false);
+        public boolean allowsAny(moldau.wire.acl.AclOperation what, moldau.wire.acl.ResourceType type) {
+            return isReady && isAllowed("authorizeByResourceType", () -> authorizer.authorizeByResourceType(
+                    client, AclOperation.fromCode(what.code()), ResourceType.fromCode(type.code())));
         }
+    }
+
+    private boolean isAllowed(String method, Callable<AuthorizationResult> question) {
+        return plugin.now(method, question, AuthorizationResult.DENIED) == AuthorizationResult.ALLOWED;
     }
 
     @Override

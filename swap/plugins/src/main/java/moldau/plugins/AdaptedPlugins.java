@@ -70,10 +70,9 @@ final class AdaptedPlugins implements NodePlugins {
     /// As in Kafka, only controllers have policies, and only brokers a selector.
     void make() {
         watch.scheduleWithFixedDelay(() -> all.forEach(Plugin::look), WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
-        Configured<Authorizer> rules = one(AccessSettings.AUTHORIZER_CLASS_NAME, Authorizer.class);
+        var rules = one(AccessSettings.AUTHORIZER_CLASS_NAME, Authorizer.class);
         if (rules != null) authorizer = new AdaptedAuthorizer(rules, node);
-        Configured<ClientQuotaCallback> callback = one(BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS,
-                ClientQuotaCallback.class);
+        var callback = one(BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS, ClientQuotaCallback.class);
         if (callback != null) quotas = new AdaptedQuotas(callback, node.interBrokerListener());
         if (node.isController()) {
             var ofTopics = one(BrokerSettings.CREATE_TOPIC_POLICY_CLASS_NAME, CreateTopicPolicy.class);
@@ -81,8 +80,7 @@ final class AdaptedPlugins implements NodePlugins {
             if (ofTopics != null || ofConfigs != null) policies = new AdaptedPolicies(ofTopics, ofConfigs);
         }
         if (node.isBroker()) {
-            Configured<ReplicaSelector> chooser = one(ReplicationSettings.REPLICA_SELECTOR_CLASS,
-                    ReplicaSelector.class);
+            var chooser = one(ReplicationSettings.REPLICA_SELECTOR_CLASS, ReplicaSelector.class);
             if (chooser != null) selector = new AdaptedSelector(chooser);
         }
         for (String name : PluginSettings.classes(node.settings(), BrokerSettings.METRIC_REPORTERS)) {

@@ -65,8 +65,8 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
 
     CompletableFuture<Response> create(CreateAclsRequest request) {
         List<AclBinding> wanted = request.creations().stream().map(PluginAcls::binding).toList();
-        Function<Problem, CreateAclsResponse.Creation> row = why -> new CreateAclsResponse.Creation(why.code(),
-                why.message());
+        Function<Problem, CreateAclsResponse.Creation> row =
+                why -> new CreateAclsResponse.Creation(why.code(), why.message());
         return ask("createAcls", () -> {
             var results = authorizer.createAcls(client, wanted.stream().filter(Objects::nonNull).toList());
             return rows(wanted, results, result -> row.apply(problem(result.exception())), row)
@@ -105,7 +105,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
     /// @param results one for each of the others
     private <R, A> CompletableFuture<List<A>> rows(
             List<?> wanted, List<? extends CompletionStage<R>> results, Function<R, A> answer,
-                    Function<Problem, A> refusal) {
+            Function<Problem, A> refusal) {
         var next = results.iterator();
         var rows = new ArrayList<CompletableFuture<A>>();
         for (Object each : wanted) {
@@ -143,8 +143,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
                 new ResourcePatternFilter(ResourceType.fromCode(it.resourceTypeFilter()), it.resourceNameFilter(),
                         PatternType.fromCode(it.patternTypeFilter())),
                 new AccessControlEntryFilter(it.principalFilter(), it.hostFilter(),
-                        AclOperation.fromCode(it.operation()),
-                        AclPermissionType.fromCode(it.permissionType())));
+                        AclOperation.fromCode(it.operation()), AclPermissionType.fromCode(it.permissionType())));
     }
 
     private static DeleteAclsResponse.Acl deleted(AclDeleteResult.AclBindingDeleteResult result) {
@@ -152,8 +151,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
         ResourcePattern pattern = result.aclBinding().pattern();
         AccessControlEntry rule = result.aclBinding().entry();
         return new DeleteAclsResponse.Acl(problem.code(), problem.message(), pattern.resourceType().code(),
-                pattern.name(),
-                pattern.patternType().code(), rule.principal(), rule.host(), rule.operation().code(),
+                pattern.name(), pattern.patternType().code(), rule.principal(), rule.host(), rule.operation().code(),
                 rule.permissionType().code());
     }
 

@@ -189,6 +189,8 @@ class QuotasTest {
         assertTrue(moldau("quota rm user alice --time").err().contains("there is no such quota"));
         assertTrue(moldau("quota set user alice --produce 0").err().contains("a size such as 10MB above 0"));
         assertTrue(moldau("quota set user alice --connections 5").err().contains("the quota of an ip"));
+        assertTrue(moldau("quota set ip nowhere.invalid --connections 5").err().contains("not a valid IP"));
+        done("quota set ip localhost --connections 100000");
         assertTrue(moldau("quota set alice --produce 1MB").err().contains("say for whom"));
     }
 }
