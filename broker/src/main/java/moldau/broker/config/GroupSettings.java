@@ -99,6 +99,21 @@ public final class GroupSettings {
     public static final Setting<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
             TABLE.add(ofInt("streams.task.offset.interval.ms", 60_000).atLeast(1).internal()
                     .note("How often members tell how far their copies are."));
+    public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MS =
+            TABLE.add(ofInt("moldau.share.retry.backoff.ms", 0).atLeast(0).internal()
+                    .note("How long a record that came back waits for its next delivery; twice as long each time."));
+    public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MAX_MS =
+            TABLE.add(ofInt("moldau.share.retry.backoff.max.ms", 900_000).atLeast(0).internal()
+                    .note("Where the doubling of that wait ends."));
+    public static final Setting<String> MOLDAU_SHARE_NOT_BEFORE_HEADER =
+            TABLE.add(ofString("moldau.share.not.before.header", "").internal()
+                    .note("The header that names a time before which a record is not delivered."));
+    public static final Setting<Boolean> MOLDAU_SHARE_ORDER_BY_KEY =
+            TABLE.add(ofBoolean("moldau.share.order.by.key", false).internal()
+                    .note("Whether a record waits until the earlier ones of its key are finished."));
+    public static final Setting<Long> MOLDAU_SHARE_TTL_MS =
+            TABLE.add(ofLong("moldau.share.ttl.ms", -1).atLeast(-1).internal()
+                    .note("The age from which a record is given up instead of delivered; -1 for none."));
 
     private GroupSettings() {}
 }

@@ -9,6 +9,7 @@ import moldau.state.cluster.Features;
 import moldau.state.cluster.Sorted;
 import moldau.state.group.ShareLimits;
 import moldau.state.share.DeliveryRules;
+import moldau.state.share.Scheduling;
 
 /// What holds for each share group (KIP-932) under the image of the moment, each worked out once: groups without
 /// own configs share one. One per loop.
@@ -46,9 +47,7 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
         Terms terms = known.computeIfAbsent(now.config(ConfigResource.group(group)), own -> terms(holding, own));
         if (now.feature(Features.SHARE) >= Features.SHARE_DEAD_LETTERS
                 || !terms.rules().keepsDeadLetters()) return terms;
-        DeliveryRules it = terms.rules();
-        return new Terms(terms.limits(),
-                new DeliveryRules(it.lockMs(), it.deliveriesMax(), it.locksMax(), it.mayRenew(), false),
+        return new Terms(terms.limits(), terms.rules().withoutDeadLetters(),
                 terms.committedOnly(), terms.offsetReset(), "", false);
     }
 
@@ -66,9 +65,16 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
                 GroupBounds.within(broker, group, GroupSettings.SHARE_RECORD_LOCK_DURATION_MS),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_DELIVERY_COUNT_LIMIT),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_PARTITION_MAX_RECORD_LOCKS),
-                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), !deadLetterTopic.isEmpty());
+                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), !deadLetterTopic.isEmpty(), scheduling(group));
         return new Terms(limits, rules, group.get(GroupSettings.SHARE_ISOLATION_LEVEL).equals("read_committed"),
                 group.get(GroupSettings.SHARE_AUTO_OFFSET_RESET),
                 deadLetterTopic, group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
+    }
+
+    private static Scheduling scheduling(Settings group) {
+        return new Scheduling(group.get(GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MS),
+                group.get(GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MAX_MS),
+                group.get(GroupSettings.MOLDAU_SHARE_NOT_BEFORE_HEADER),
+                group.get(GroupSettings.MOLDAU_SHARE_ORDER_BY_KEY), group.get(GroupSettings.MOLDAU_SHARE_TTL_MS));
     }
 }

@@ -30,6 +30,7 @@ import moldau.log.Origin;
 import moldau.log.tier.RemoteRun;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
+import moldau.state.share.DeliveryRules;
 import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
@@ -269,16 +270,21 @@ public final class DeadLetterSender implements Component {
     }
 
     private static List<Header> headers(Parcel parcel, long offset) {
-        boolean isWornOut = parcel.dead.deliveries() >= parcel.terms.rules().deliveriesMax();
         return List.of(
                 header("topic", parcel.source.name().topic()),
                 header("partition", parcel.source.name().partition()),
                 header("offset", offset),
                 header("group", parcel.group),
                 header("delivery.count", parcel.dead.deliveries()),
-                // Programs that read dead letters tell the two causes by these words.
-                header("message", isWornOut
-                        ? "Offset delivery count exceeded the threshold." : "Offset rejected by client."));
+                header("message", cause(parcel.dead.deliveries(), parcel.terms.rules())));
+    }
+
+    /// Programs that read dead letters tell Kafka's two causes by these words. The state that is stored has no cause.
+    private static String cause(int deliveries, DeliveryRules rules) {
+        if (deliveries >= rules.deliveriesMax()) return "Offset delivery count exceeded the threshold.";
+        if (deliveries == 0) return "The record expired before its first delivery.";
+        return rules.scheduling().ttlMs() < 0 ? "Offset rejected by client."
+                : "The record was rejected, or expired before its next delivery.";
     }
 
     private static Header header(String name, Object value) {

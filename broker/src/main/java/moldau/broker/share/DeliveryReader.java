@@ -28,13 +28,15 @@ final class DeliveryReader {
     private final Partition partition;
     private final Acquisition acquisition;
     private final boolean committedOnly;
+    private final TraitsReader traits;
     private final List<ByteBuffer> kept = new ArrayList<>();
     private int keptBytes;
 
-    DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly) {
+    DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits) {
         this.partition = partition;
         this.acquisition = acquisition;
         this.committedOnly = committedOnly;
+        this.traits = traits;
     }
 
     /// @param isFirst whether one batch may exceed `bytesMax`
@@ -109,7 +111,8 @@ final class DeliveryReader {
             } else if (!batch.isIntact()) {
                 // A member would reject it for good, while another replica may still mend it.
                 throw new Malformed("a damaged batch at " + batch.baseOffset());
-            } else if (acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset())) {
+            } else if (acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset(),
+                    traits.scheduling().readsRecords() ? traits.of(batch, next) : List.of())) {
                 kept.add(bytes.slice(batch.position(), batch.size()));
                 keptBytes += batch.size();
             }

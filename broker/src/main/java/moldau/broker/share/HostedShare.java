@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.base.Printable;
 import moldau.base.Task;
 import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Watch;
@@ -22,6 +24,8 @@ import moldau.state.share.StateAnswer;
 import moldau.state.share.StateBatch;
 import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One share partition on a partition that we lead, in one leader epoch. On the partition's loop.
 ///
@@ -35,6 +39,7 @@ final class HostedShare {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
             "The member holds no record of this partition: its locks have run out, or the leader has changed.");
 
+    private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
     private static final int DEAD_LETTERS_AT_ONCE = 500;
 
@@ -49,6 +54,7 @@ final class HostedShare {
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
     /// Null while loading.
     private SharePartition machine;
+    private List<SharePartition.Delay> formerDelays;
     private int stateEpoch;
     private boolean isWriting;
     private boolean isSendingLetters;
@@ -60,10 +66,12 @@ final class HostedShare {
 
     /// @param forget is told when one has ended
     record Means(
-            ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters,
-                    Consumer<SharePartitionKey> forget) {}
+            ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters, Seldom troubles,
+            Consumer<SharePartitionKey> forget) {}
 
-    HostedShare(SharePartitionKey key, Partition partition, Means means) {
+    /// @param delays of the one that this replaces
+    HostedShare(SharePartitionKey key, Partition partition, Means means, List<SharePartition.Delay> delays) {
+        this.formerDelays = delays;
         this.key = key;
         this.partition = partition;
         this.shard = partition.shard();
@@ -101,6 +109,8 @@ final class HostedShare {
 
     private void serve(ShareProgress stored) {
         machine = new SharePartition(stored);
+        machine.resume(formerDelays, terms().rules());
+        formerDelays = List.of();
         changed();
     }
 
@@ -135,6 +145,10 @@ final class HostedShare {
         return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
     }
 
+    List<SharePartition.Delay> delays() {
+        return machine.delays();
+    }
+
     /// Roughly how many bytes there are from the first record that a member could get.
     long bytesAhead() {
         if (!hasWork()) return 0;
@@ -156,9 +170,18 @@ final class HostedShare {
         ShareGroupConfigs.Terms terms = terms();
         machine.skip(machine.start(), partition.log().earliestOffset() - 1);
         var acquisition = new Acquisition(machine, terms.rules(), demand, usedMs);
-        Delivery delivery = new DeliveryReader(partition, acquisition, terms.committedOnly()).read(bytesMax, isFirst);
+        var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
+        Delivery delivery =
+                new DeliveryReader(partition, acquisition, terms.committedOnly(), traits).read(bytesMax, isFirst);
         flush();
         return delivery;
+    }
+
+    private void namesNoTime(long offset) {
+        if (!means.troubles().isDue(key.group())) return;
+        LOG.warn("Share group {} delivers offset {} of {} at once: its header {} names no time such as 1767225600000"
+                + " or 2026-01-01T00:00:00Z", Printable.escape(key.group()), offset, partition,
+                Printable.escape(terms().rules().scheduling().notBeforeHeader()));
     }
 
     void acknowledge(String member, List<Acknowledgement> said, Consumer<Objection> answer) {
@@ -175,7 +198,7 @@ final class HostedShare {
 
     void release(String member) {
         if (machine == null) return;
-        machine.releaseAll(member, terms().rules());
+        machine.releaseAll(member, terms().rules(), shard.clock().nowMs());
         changed();
     }
 
@@ -258,7 +281,7 @@ final class HostedShare {
         timerMs = Machine.NEVER;
         long nowMs = shard.clock().nowMs();
         machine.expire(terms().rules(), nowMs);
-        if (isIdle() && nowMs - usedMs >= IDLE_MS) end(Errors.NONE);
+        if (isIdle() && nowMs - usedMs >= IDLE_MS && delays().isEmpty()) end(Errors.NONE);
         else changed();
     }
 

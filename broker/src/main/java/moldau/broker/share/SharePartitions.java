@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
@@ -13,6 +14,7 @@ import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.TopicImage;
 import moldau.state.share.Acknowledgement;
+import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
@@ -26,7 +28,7 @@ public final class SharePartitions implements Component {
 
     public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters) {
         this.shard = shard;
-        this.means = new HostedShare.Means(configs, states, deadLetters, hosted::remove);
+        this.means = new HostedShare.Means(configs, states, deadLetters, new Seldom(shard.clock()), hosted::remove);
     }
 
     /// How long members of `group` hold what they acquire.
@@ -49,10 +51,14 @@ public final class SharePartitions implements Component {
     ///     offsets since anybody did, so what is in memory counts only if it is in use
     HostedShare open(SharePartitionKey key, boolean isNew) {
         HostedShare known = hosted.get(key);
-        if (known != null && isNew && known.isIdle()) known.end(Errors.NONE);
+        List<SharePartition.Delay> delays = List.of();
+        if (known != null && isNew && known.isIdle()) {
+            delays = known.delays();
+            known.end(Errors.NONE);
+        }
         known = hosted.get(key);
         if (known != null) return known;
-        var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), means);
+        var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), means, delays);
         hosted.put(key, fresh);
         fresh.load();
         return fresh;

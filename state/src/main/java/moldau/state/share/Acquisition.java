@@ -9,6 +9,7 @@ public final class Acquisition {
     private final SharePartition partition;
     private final DeliveryRules rules;
     private final Demand demand;
+    private final long nowMs;
     private final long untilMs;
     private final List<StateBatch> acquired = new ArrayList<>();
     private long cursor;
@@ -29,6 +30,7 @@ public final class Acquisition {
         this.partition = partition;
         this.rules = rules;
         this.demand = demand;
+        this.nowMs = nowMs;
         this.untilMs = nowMs + rules.lockMs();
         this.cursor = partition.start();
     }
@@ -40,19 +42,23 @@ public final class Acquisition {
 
     /// The log's next batch is one that nobody is to get.
     public void pass(long last) {
-        partition.skip(cursor, last);
+        // What lies before the next offset may be records that wait.
+        long next = nextOffset();
+        if (next != SharePartition.NOTHING) partition.skip(next, last);
         cursor = Math.max(cursor, last + 1);
         lot = null;
     }
 
     /// The log's next batch that reaches [#nextOffset] has these offsets.
     ///
+    /// @param records of it from that offset on, if [Scheduling#readsRecords]
     /// @return whether the member gets any of them
-    public boolean offer(long first, long last) {
+    public boolean offer(long first, long last, List<RecordTraits> records) {
         long next = nextOffset();
         assert next != SharePartition.NOTHING && next <= last : next + ", " + last;
         cursor = next;
         if (first > next) pass(first - 1);
+        if (rules.scheduling().readsRecords()) partition.schedule(cursor, last, records, rules, nowMs);
         long before = count;
         while (!isOver && wanted() > 0) {
             long from = partition.nextOffset(cursor, rules);
@@ -60,6 +66,7 @@ public final class Acquisition {
             if (from < partition.end()) takeAgain(partition.runFrom(from), last);
             else takeNew(last);
         }
+        cursor = Math.max(cursor, Math.min(last + 1, partition.end()));
         return count > before;
     }
 

@@ -7,7 +7,12 @@ package moldau.state.share;
 /// @param locksMax `share.partition.max.record.locks`: how far beyond the first unfinished record others are given
 /// @param mayRenew `share.renew.acknowledge.enable`
 /// @param keepsDeadLetters whether what is given up goes to a topic
-public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, boolean keepsDeadLetters) {
+public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, boolean keepsDeadLetters,
+        Scheduling scheduling) {
+    public DeliveryRules withoutDeadLetters() {
+        return new DeliveryRules(lockMs, deliveriesMax, locksMax, mayRenew, false, scheduling);
+    }
+
     /// How many records go out together that have come back `deliveries` times from a lot of `lotSize`. One of
     /// them may be what kills workers, so from half the limit on they go in ever smaller pieces, and last alone.
     ///

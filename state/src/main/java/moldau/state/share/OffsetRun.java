@@ -2,6 +2,8 @@ package moldau.state.share;
 
 /// Offsets in a row that have had one fate so far.
 final class OffsetRun {
+    static final long AT_ONCE = Long.MIN_VALUE;
+
     final long first;
     long last;
     DeliveryState state;
@@ -11,6 +13,11 @@ final class OffsetRun {
     /// Who has acquired them, and until when.
     String owner;
     long lockedUntilMs;
+    /// Available ones are not delivered before.
+    long dueMs = AT_ONCE;
+    /// Kept by [KeyOrder], for a run of one record.
+    boolean isKeyKnown;
+    long key = RecordTraits.NO_KEY;
 
     OffsetRun(long first, long last, DeliveryState state, int deliveries) {
         this.first = first;
@@ -33,6 +40,7 @@ final class OffsetRun {
         rest.lotSize = lotSize;
         rest.owner = owner;
         rest.lockedUntilMs = lockedUntilMs;
+        rest.dueMs = dueMs;
         last = offset - 1;
         return rest;
     }

@@ -18,18 +18,32 @@ import moldau.wire.Errors;
 /// Every change holds here at once and is gathered for the share coordinator: whoever hosts this takes it
 /// ([#takeChange]), has it written, and only then tells members that their acknowledgements count. If a write
 /// fails, this is thrown away and read anew. That a record is acquired is never written: after a change of leader it
-/// is available again.
+/// is available again. Neither is why a record waits ([Scheduling]): what its key and header say is read from the log
+/// again, and the delay of one that came back ends with the leadership.
 public final class SharePartition {
     /// No offset.
     public static final long NOTHING = -1;
+
+    /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
+    private static final long WAIT_MS_MAX = 3_600_000;
 
     /// By their first offsets, without holes from `start` to `end`.
     private final TreeMap<Long, OffsetRun> runs = new TreeMap<>();
     private final List<StateBatch> changes = new ArrayList<>();
     private long start;
     private long end;
-    /// No lock ends earlier.
+    /// No lock ends earlier, and no wait.
     private long expiryMs = Machine.NEVER;
+    private final KeyOrder keys = new KeyOrder();
+    private Scheduling scheduling = Scheduling.NONE;
+    /// How many records between start and end are so.
+    private long lockedCount;
+    private long finishedCount;
+    /// The first that a member holds though its key is not known, as it was taken before order was asked for.
+    private long unorderedFrom = Long.MAX_VALUE;
+
+    /// Records that came back, and are not delivered before a time.
+    public record Delay(StateBatch records, long dueMs) {}
 
     /// @param stored with a start that is known
     public SharePartition(ShareProgress stored) {
@@ -55,19 +69,95 @@ public final class SharePartition {
     }
 
     long nextOffset(long from, DeliveryRules rules) {
+        follow(rules.scheduling());
+        if (scheduling.holdsBack() && lockedCount >= rules.locksMax()) return NOTHING;
         for (OffsetRun each : reaching(from)) {
-            if (each.state == DeliveryState.AVAILABLE) return Math.max(from, each.first);
+            if (each.first > unorderedFrom) return NOTHING;
+            if (each.state == DeliveryState.AVAILABLE && isOpen(each)) return Math.max(from, each.first);
         }
-        return room(rules) > 0 ? end : NOTHING;
+        return room(rules) > 0 && unorderedFrom >= end ? end : NOTHING;
     }
 
-    /// How many records that were never delivered may be.
+    /// Where order counts, a record whose key is not known has to be read even if it waits: others may be behind it.
+    private boolean isOpen(OffsetRun run) {
+        return scheduling.isOrderedByKey() && !run.isKeyKnown || run.dueMs == OffsetRun.AT_ONCE && keys.hasTurn(run);
+    }
+
+    /// How many records that were never delivered may be. A record that waits until tomorrow must not stop the
+    /// partition, so then it does not count how far the end is from the start.
     long room(DeliveryRules rules) {
-        return rules.locksMax() - (end - start);
+        if (!scheduling.holdsBack()) return rules.locksMax() - (end - start);
+        long unfinished = end - start - finishedCount;
+        return Math.min(rules.locksMax() - lockedCount, rules.locksMax() + Scheduling.WAITING_MAX - unfinished);
+    }
+
+    /// Under other settings nothing waits for the old reasons.
+    private void follow(Scheduling wanted) {
+        if (wanted == scheduling) return;
+        boolean isOther = !wanted.equals(scheduling);
+        scheduling = wanted;
+        if (!isOther) return;
+        for (OffsetRun each : runs.values()) {
+            each.dueMs = OffsetRun.AT_ONCE;
+            if (!wanted.isOrderedByKey()) keys.remove(each);
+        }
+        tidy();
+    }
+
+    /// Learns what decides when the available records from `first` to `last` are delivered. They are of one batch.
+    ///
+    /// @param records ascending; an offset without one was compacted away
+    void schedule(long first, long last, List<RecordTraits> records, DeliveryRules rules, long nowMs) {
+        if (last >= end) extend(last, DeliveryState.AVAILABLE, 0);
+        boolean hasGivenUp = false;
+        long next = first;
+        for (RecordTraits each : records) {
+            if (each.offset() < next || each.offset() > last) continue;
+            if (each.offset() > next) skip(next, each.offset() - 1);
+            next = each.offset() + 1;
+            boolean isPlain = !scheduling.isOrderedByKey() && !each.isExpired() && each.dueInMs() <= 0;
+            if (isPlain || each.offset() < start || stateOf(each.offset()) != DeliveryState.AVAILABLE) continue;
+            cutAt(next);
+            OffsetRun record = runFrom(each.offset());
+            if (scheduling.isOrderedByKey() && !record.isKeyKnown) keys.add(record, each.key());
+            if (each.isExpired()) giveUp(record, rules);
+            else if (each.dueInMs() > 0) delay(record, nowMs + Math.min(each.dueInMs(), WAIT_MS_MAX));
+            hasGivenUp |= each.isExpired();
+        }
+        if (next <= last) skip(next, last);
+        if (hasGivenUp) tidy();
+    }
+
+    private void delay(OffsetRun run, long dueMs) {
+        run.dueMs = Math.max(run.dueMs, dueMs);
+        expiryMs = Math.min(expiryMs, run.dueMs);
+    }
+
+    /// For the one that is read anew in the place of this.
+    public List<Delay> delays() {
+        return runs.values().stream()
+                .filter(each -> each.state == DeliveryState.AVAILABLE && each.dueMs != OffsetRun.AT_ONCE)
+                .filter(each -> each.deliveries > 0).map(each -> new Delay(each.batch(), each.dueMs)).toList();
+    }
+
+    /// Lets records wait on that are as they were. The group may have been put to other offsets since.
+    public void resume(List<Delay> delays, DeliveryRules rules) {
+        follow(rules.scheduling());
+        for (Delay each : delays) {
+            for (OffsetRun run : exactly(each.records.first(), each.records.last())) {
+                boolean isSame = run.state == DeliveryState.AVAILABLE && run.deliveries == each.records.deliveries();
+                if (isSame) delay(run, each.dueMs);
+            }
+        }
     }
 
     long end() {
         return end;
+    }
+
+    /// @param offset from the start to before the end
+    DeliveryState stateOf(long offset) {
+        return runs.floorEntry(offset).getValue().state;
     }
 
     /// The run that begins at `offset`, which is made to.
@@ -85,6 +175,7 @@ public final class SharePartition {
     /// Adds a run from the end up to `last`.
     OffsetRun extend(long last, DeliveryState state, int deliveries) {
         var run = new OffsetRun(end, last, state, deliveries);
+        if (state == DeliveryState.ACQUIRED) lockedCount += run.size();
         runs.put(end, run);
         end = last + 1;
         return run;
@@ -93,12 +184,14 @@ public final class SharePartition {
     /// Makes the last run reach up to `last`.
     void prolong(OffsetRun run, long last) {
         assert run.last + 1 == end && last >= end : run.last + ", " + last;
+        lockedCount += last - run.last;
         run.last = last;
         run.lotSize = run.size();
         end = last + 1;
     }
 
     void lock(OffsetRun run, String member, long untilMs) {
+        if (run.state != DeliveryState.ACQUIRED) lockedCount += run.size();
         run.state = DeliveryState.ACQUIRED;
         run.owner = member;
         run.lockedUntilMs = untilMs;
@@ -122,6 +215,7 @@ public final class SharePartition {
     /// @param said ascending and without overlaps
     /// @return why not; null if it is taken
     public Objection acknowledge(String member, List<Acknowledgement> said, DeliveryRules rules, long nowMs) {
+        follow(rules.scheduling());
         for (Acknowledgement each : said) {
             Objection objection = check(member, each, rules);
             if (objection != null) return objection;
@@ -132,7 +226,7 @@ public final class SharePartition {
                 switch (each.kind()) {
                     case GAP -> settle(run, DeliveryState.ARCHIVED);
                     case ACCEPT -> settle(run, DeliveryState.ACKNOWLEDGED);
-                    case RELEASE -> release(run, rules);
+                    case RELEASE -> release(run, rules, nowMs);
                     case REJECT -> giveUp(run, rules);
                     case RENEW -> lock(run, member, nowMs + rules.lockMs());
                 }
@@ -171,26 +265,28 @@ public final class SharePartition {
     }
 
     /// The member is gone: what it holds is for others.
-    public void releaseAll(String member, DeliveryRules rules) {
+    public void releaseAll(String member, DeliveryRules rules, long nowMs) {
         for (OffsetRun each : runs.values()) {
-            if (each.state == DeliveryState.ACQUIRED && each.owner.equals(member)) release(each, rules);
+            if (each.state == DeliveryState.ACQUIRED && each.owner.equals(member)) release(each, rules, nowMs);
         }
         tidy();
     }
 
-    /// Ends the locks whose time is up.
+    /// Ends the locks and the waits whose time is up.
     public void expire(DeliveryRules rules, long nowMs) {
         if (nowMs < expiryMs) return;
         expiryMs = Machine.NEVER;
         for (OffsetRun each : runs.values()) {
+            if (each.dueMs <= nowMs) each.dueMs = OffsetRun.AT_ONCE;
+            else expiryMs = Math.min(expiryMs, each.dueMs);
             if (each.state != DeliveryState.ACQUIRED) continue;
-            if (each.lockedUntilMs <= nowMs) release(each, rules);
+            if (each.lockedUntilMs <= nowMs) release(each, rules, nowMs);
             else expiryMs = Math.min(expiryMs, each.lockedUntilMs);
         }
         tidy();
     }
 
-    /// When [#expire] is wanted; perhaps earlier than a lock ends, never later.
+    /// When [#expire] is wanted; perhaps earlier than a lock or a wait ends, never later.
     public long nextDeadlineMs() {
         return expiryMs;
     }
@@ -219,15 +315,13 @@ public final class SharePartition {
 
     /// What has changed since the last call.
     public ShareProgress takeChange() {
-        long finished = 0;
-        for (OffsetRun each : runs.values()) if (each.state.isFinished()) finished += each.size();
         var change = new ShareProgress(
-                start, Math.clamp(finished, 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
+                start, Math.clamp(finishedCount, 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
         changes.clear();
         return change;
     }
 
-    /// Whether nothing would be lost if this were dropped and read anew.
+    /// Whether nothing but its [#delays] would be lost if this were dropped and read anew.
     public boolean isAtRest() {
         for (OffsetRun each : runs.values()) {
             if (each.state == DeliveryState.ACQUIRED || each.state == DeliveryState.ARCHIVING) return false;
@@ -235,9 +329,13 @@ public final class SharePartition {
         return !hasChanged();
     }
 
-    private void release(OffsetRun run, DeliveryRules rules) {
-        if (run.deliveries >= rules.deliveriesMax()) giveUp(run, rules);
-        else settle(run, DeliveryState.AVAILABLE);
+    private void release(OffsetRun run, DeliveryRules rules, long nowMs) {
+        if (run.deliveries >= rules.deliveriesMax()) {
+            giveUp(run, rules);
+            return;
+        }
+        settle(run, DeliveryState.AVAILABLE);
+        if (rules.scheduling().backoffMs() > 0) delay(run, nowMs + rules.scheduling().delayMs(run.deliveries));
     }
 
     private void giveUp(OffsetRun run, DeliveryRules rules) {
@@ -248,6 +346,7 @@ public final class SharePartition {
         assert !run.state.isFinished() : run.batch();
         run.state = state;
         run.owner = null;
+        if (state != DeliveryState.AVAILABLE) keys.remove(run);
         StateBatch.append(changes, run.batch());
     }
 
@@ -263,15 +362,21 @@ public final class SharePartition {
         return runs.subMap(first, true, last, true).values();
     }
 
-    /// Moves the start over what is finished, and makes one of finished runs in a row.
+    /// Moves the start over what is finished, makes one of runs in a row that nobody will get again, and counts.
     private void tidy() {
         OffsetRun before = null;
+        lockedCount = 0;
+        finishedCount = 0;
+        unorderedFrom = Long.MAX_VALUE;
         for (Iterator<OffsetRun> all = runs.values().iterator(); all.hasNext(); ) {
             OffsetRun run = all.next();
             if (run.state.isFinished() && before == null) {
                 start = run.last + 1;
                 all.remove();
-            } else if (run.state.isFinished() && before.state.isFinished()) {
+                continue;
+            }
+            count(run);
+            if (before != null && endAlike(before, run)) {
                 before.last = run.last;
                 all.remove();
             } else {
@@ -279,5 +384,17 @@ public final class SharePartition {
                 before = run;
             }
         }
+    }
+
+    private void count(OffsetRun run) {
+        if (run.state.isFinished()) finishedCount += run.size();
+        if (run.state != DeliveryState.ACQUIRED) return;
+        lockedCount += run.size();
+        if (scheduling.isOrderedByKey() && !run.isKeyKnown) unorderedFrom = Math.min(unorderedFrom, run.first);
+    }
+
+    private static boolean endAlike(OffsetRun one, OffsetRun next) {
+        if (one.state.isFinished()) return next.state.isFinished();
+        return one.state == DeliveryState.ARCHIVING && next.state == one.state && next.deliveries == one.deliveries;
     }
 }

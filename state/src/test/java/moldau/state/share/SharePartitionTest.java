@@ -3,6 +3,8 @@ package moldau.state.share;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,7 @@ import java.util.HexFormat;
 
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
 final class SharePartitionTest {
-    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false);
+    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false, Scheduling.NONE);
 
     private final SharePartition partition = new SharePartition(ShareProgress.startingAt(0));
 
@@ -36,9 +38,46 @@ final class SharePartitionTest {
     void recordsThatKeepComingBackGoInSmallerPiecesAndLastAlone() {
         for (String expected : List.of("0-99#1", "0-99#2", "0-99#3", "0-49#4", "0-0#5", "1-1#5")) {
             assertEquals(expected, take(500, false, 100));
-            partition.releaseAll("m", RULES);
+            partition.releaseAll("m", RULES, 0);
         }
         assertEquals(2, partition.start());
+    }
+
+    @Test
+    void aRecordThatWaitsDoesNotStopThoseFarBehindIt() {
+        var rules = new DeliveryRules(30_000, 5, 100, true, false, new Scheduling(0, 0, "at", false, -1));
+        for (long expected = 1; expected < 50_000; expected += 100 - expected % 100) {
+            var acquisition = new Acquisition(partition, rules, new Acquisition.Demand("m", 1, false, 500), 0);
+            long first = acquisition.nextOffset();
+            acquisition.offer(first, first + 99, LongStream.range(first, first + 100)
+                    .mapToObj(at -> new RecordTraits(at, RecordTraits.NO_KEY, at == 0 ? 5_000 : 0, false)).toList());
+            assertEquals(List.of(new StateBatch(expected, first + 99, DeliveryState.ACQUIRED, 1)),
+                    acquisition.acquired());
+            partition.acknowledge("m",
+                    List.of(new Acknowledgement(expected, first + 99, Acknowledgement.Kind.ACCEPT)), rules, 0);
+        }
+        partition.expire(rules, 4_999);
+        assertEquals(50_000, partition.nextOffset(rules));
+        partition.expire(rules, 5_000);
+        assertEquals(0, partition.nextOffset(rules));
+    }
+
+    @Test
+    void orderThatIsSwitchedOnWaitsForWhatMembersHold() {
+        var ordered = new DeliveryRules(30_000, 5, 100, true, false, new Scheduling(0, 0, "", true, -1));
+        take(1, false, 10);
+
+        assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
+        partition.acknowledge("m", List.of(new Acknowledgement(0, 9, Acknowledgement.Kind.ACCEPT)), ordered, 0);
+        assertEquals(10, partition.nextOffset(ordered));
+    }
+
+    @Test
+    void aDelayDoublesUpToItsLimit() {
+        var scheduling = new Scheduling(1_000, 5_000, "", false, -1);
+
+        assertEquals(List.of(1_000L, 2_000L, 4_000L, 5_000L, 5_000L),
+                Stream.of(1, 2, 3, 4, 2_000).map(scheduling::delayMs).toList());
     }
 
     @Test
@@ -66,7 +105,7 @@ final class SharePartitionTest {
         var acquisition = new Acquisition(partition, RULES, new Acquisition.Demand("m", recordsMax, isExact, 500), 0);
         for (long next = acquisition.nextOffset(); next != SharePartition.NOTHING; next = acquisition.nextOffset()) {
             long first = next - next % batchSize;
-            acquisition.offer(first, first + batchSize - 1);
+            acquisition.offer(first, first + batchSize - 1, List.of());
         }
         return acquisition.acquired().stream().map(it -> it.first() + "-" + it.last() + "#" + it.deliveries())
                 .collect(Collectors.joining(" "));

@@ -44,6 +44,12 @@ final class ShareSimulationTest {
                         "new PriorityQueue<>(PROGRESS.reversed())", "new PriorityQueue<>(PROGRESS)"),
                 Arguments.of("anybody may acknowledge what is locked", "SharePartition",
                         "DeliveryState.ACQUIRED && run.owner.equals(member);", "DeliveryState.ACQUIRED;"),
+                Arguments.of("a record that waits is passed over with the marker behind it", "Acquisition",
+                        "partition.skip(next, last)", "partition.skip(cursor, last)"),
+                Arguments.of("a record that came back loses its place among those of its key", "SharePartition",
+                        "if (state != DeliveryState.AVAILABLE) keys.remove(run);",
+                        "keys.remove(run); run.isKeyKnown = state == DeliveryState.AVAILABLE;"),
+                Arguments.of("a release has no delay", "SharePartition", "backoffMs() > 0", "backoffMs() < 0"),
                 Arguments.of("what a new leader knows nothing of counts as done", "SharePartition",
                         "extend(each.first() - 1, DeliveryState.AVAILABLE, 0)",
                         "extend(each.first() - 1, DeliveryState.ARCHIVED, 0)"));

@@ -22,17 +22,21 @@ import moldau.state.share.Acknowledgement.Kind;
 /// - nobody is given a record that another holds, one that is no record, or one beyond its delivery limit;
 /// - only who holds a record can say anything of it;
 /// - a record whose acceptance was confirmed is not delivered again;
+/// - where the group asks for it: none is given before its time, within its delay, expired, or while an earlier one
+///   of its key is neither accepted nor given up;
 /// - in the end each record was accepted or has a dead letter, and the stored start is the log's end.
 final class SimulatedQueue {
-    private static final DeliveryRules RULES = new DeliveryRules(1_000, 4, 20, true, true);
     private static final int MEMBERS = 4;
+    private static final int KEYS = 6;
 
     private final SplittableRandom random;
     private final SimulatedStates states;
     private final SharePartitionKey key;
+    private final DeliveryRules rules;
+    private final Map<Long, Job> traits = new HashMap<>();
     /// First and last offsets; markers are not among `jobs`, and neither is what was compacted away.
     private final TreeMap<Long, Long> batches = new TreeMap<>();
-    private final Set<Long> jobs = new TreeSet<>();
+    private final TreeSet<Long> jobs = new TreeSet<>();
     private final Set<Long> done = new HashSet<>();
     /// Offsets, and the epoch of the leader that confirmed them.
     private final Map<Long, Integer> confirmed = new HashMap<>();
@@ -44,12 +48,17 @@ final class SimulatedQueue {
 
     private record Held(String member, Leader from, StateBatch records) {}
 
+    private record Job(long key, long notBeforeMs, long expiresMs) {}
+
     private record Lock(String member, long untilMs) {}
 
     SimulatedQueue(SplittableRandom random, SimulatedStates states, int partition) {
         this.random = random;
         this.states = states;
         this.key = new SharePartitionKey("g", Uuid.TWO, partition);
+        this.rules = new DeliveryRules(1_000, 4, 20, true, true, random.nextInt(3) == 0 ? Scheduling.NONE
+                : new Scheduling(random.nextInt(2) * 100, 300, random.nextBoolean() ? "at" : "", random.nextBoolean(),
+                        random.nextBoolean() ? 0 : -1));
         initialize();
     }
 
@@ -91,7 +100,18 @@ final class SimulatedQueue {
         long first = end;
         end += isMarker ? 1 : 1 + random.nextInt(9);
         batches.put(first, end - 1);
-        for (long each = first; !isMarker && each < end; each++) jobs.add(each);
+        for (long each = first; !isMarker && each < end; each++) {
+            jobs.add(each);
+            boolean isLater = !rules.scheduling().notBeforeHeader().isEmpty() && random.nextInt(4) == 0;
+            boolean expires = rules.scheduling().ttlMs() >= 0 && random.nextInt(4) == 0;
+            traits.put(each, new Job(random.nextInt(KEYS), isLater ? nowMs + random.nextInt(3_000) : 0,
+                    expires ? nowMs + random.nextInt(3_000) : Long.MAX_VALUE));
+        }
+    }
+
+    private List<RecordTraits> traits(long first, long last) {
+        return LongStream.rangeClosed(first, last).mapToObj(at -> new RecordTraits(at, traits.get(at).key,
+                traits.get(at).notBeforeMs - nowMs, traits.get(at).expiresMs < nowMs)).toList();
     }
 
     private void answer(Held some, boolean isCalm) {
@@ -112,6 +132,7 @@ final class SimulatedQueue {
     private final class Leader {
         final int epoch;
         final Map<Long, Lock> locks = new HashMap<>();
+        final Map<Long, Long> releasedMs = new HashMap<>();
         List<Long> accepted = new ArrayList<>();
         SharePartition machine;
         boolean isWriting;
@@ -140,10 +161,10 @@ final class SimulatedQueue {
         }
 
         void step(String member, boolean isCalm) {
-            if (machine.nextDeadlineMs() <= nowMs) machine.expire(RULES, nowMs);
+            if (machine.nextDeadlineMs() <= nowMs) machine.expire(rules, nowMs);
             locks.values().removeIf(lock -> lock.untilMs <= nowMs);
             if (!isCalm && random.nextInt(25) == 0) {
-                machine.releaseAll(member, RULES);
+                machine.releaseAll(member, rules, nowMs);
                 locks.values().removeIf(lock -> lock.member.equals(member));
             } else if (random.nextInt(3) == 0) {
                 fetch(member);
@@ -153,36 +174,53 @@ final class SimulatedQueue {
 
         private void fetch(String member) {
             var demand = new Acquisition.Demand(member, 1 + random.nextInt(12), random.nextBoolean(), 6);
-            var acquisition = new Acquisition(machine, RULES, demand, nowMs);
+            var acquisition = new Acquisition(machine, rules, demand, nowMs);
             for (var batch : batches.entrySet()) {
                 long next = acquisition.nextOffset();
                 if (next == SharePartition.NOTHING) break;
                 if (batch.getValue() < next) continue;
-                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), batch.getValue());
-                else acquisition.pass(batch.getValue());
+                long last = batch.getValue();
+                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last,
+                        traits(batch.getKey(), last));
+                else acquisition.pass(last);
             }
             assertTrue(!demand.isExact() || acquisition.count() <= demand.recordsMax(), "more than was asked for");
             for (StateBatch each : acquisition.acquired()) {
-                assertTrue(each.deliveries() <= RULES.deliveriesMax(), "too often: " + each);
+                assertTrue(each.deliveries() <= rules.deliveriesMax(), "too often: " + each);
                 for (long at = each.first(); at <= each.last(); at++) {
                     assertTrue(jobs.contains(at), "no record at " + at);
                     assertTrue(confirmed.getOrDefault(at, Integer.MAX_VALUE) > epoch, "again after its end: " + at);
-                    assertNull(locks.put(at, new Lock(member, nowMs + RULES.lockMs())), "held by two: " + at);
+                    assertNull(locks.put(at, new Lock(member, nowMs + rules.lockMs())), "held by two: " + at);
+                    checkScheduling(at);
                 }
                 held.add(new Held(member, this, each));
             }
         }
 
+        private void checkScheduling(long at) {
+            Job job = traits.get(at);
+            assertTrue(job.notBeforeMs <= nowMs && nowMs <= job.expiresMs, "not in its time: " + at);
+            assertTrue(releasedMs.getOrDefault(at, Long.MIN_VALUE) + rules.scheduling().backoffMs() <= nowMs,
+                    "within its delay: " + at);
+            if (!rules.scheduling().isOrderedByKey() || job.key == RecordTraits.NO_KEY) return;
+            for (long earlier : jobs.subSet(machine.start(), at)) {
+                DeliveryState state = machine.stateOf(earlier);
+                boolean isOpen = state == DeliveryState.AVAILABLE || state == DeliveryState.ACQUIRED;
+                assertTrue(!isOpen || traits.get(earlier).key != job.key, at + " before " + earlier + " of its key");
+            }
+        }
+
         void acknowledge(String member, Acknowledgement said) {
-            machine.expire(RULES, nowMs);
+            machine.expire(rules, nowMs);
             locks.values().removeIf(lock -> lock.untilMs <= nowMs);
             long first = Math.max(said.first(), machine.start());
             boolean holds = LongStream.rangeClosed(said.kind() == Kind.RENEW ? said.first() : first, said.last())
                     .allMatch(at -> locks.containsKey(at) && locks.get(at).member.equals(member));
-            assertEquals(holds, machine.acknowledge(member, List.of(said), RULES, nowMs) == null, said.toString());
+            assertEquals(holds, machine.acknowledge(member, List.of(said), rules, nowMs) == null, said.toString());
             for (long at = first; holds && at <= said.last(); at++) {
                 locks.remove(at);
-                if (said.kind() == Kind.RENEW) locks.put(at, new Lock(member, nowMs + RULES.lockMs()));
+                if (said.kind() == Kind.RENEW) locks.put(at, new Lock(member, nowMs + rules.lockMs()));
+                if (said.kind() == Kind.RELEASE) releasedMs.put(at, nowMs);
                 if (said.kind() == Kind.ACCEPT) accepted.add(at);
             }
             done.addAll(accepted);

@@ -1,6 +1,5 @@
 package moldau.trials.node;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +37,7 @@ import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 
 /// Share groups as Apache Kafka's own share consumer and admin client find them.
 @Timeout(120)
@@ -94,6 +94,57 @@ class ShareGroupsTest {
         assertEquals(List.of("bad 1 1", "stubborn 2 2"), letters);
         while (progress("jobs").startOffset() < 3) Thread.sleep(10);
         assertEquals(Optional.of(0L), progress("jobs").lag());
+    }
+
+    @Test
+    void aReleasedRecordWaitsLongerEachTimeAlsoForAnotherWorker() throws Exception {
+        create("retried", 1, "moldau.share.retry.backoff.ms=300");
+        send("retried", "job");
+        long releasedNanos = System.nanoTime();
+        for (long delayMs : new long[] {0, 300, 600}) {
+            try (var worker = worker("retried")) {
+                ConsumerRecord<String, String> job = take(worker).getFirst();
+                assertTrue(System.nanoTime() - releasedNanos >= (delayMs - 1) * 1_000_000, "within " + delayMs + " ms");
+                releasedNanos = System.nanoTime();
+                worker.acknowledge(job, AcknowledgeType.RELEASE);
+            }
+        }
+    }
+
+    @Test
+    void recordsWaitForTheirTimeAndTheirKeyAndExpire() throws Exception {
+        create("planned", 1, "moldau.share.not.before.header=at", "moldau.share.order.by.key=true",
+                "moldau.share.ttl.ms=3600000");
+        long soonMs = System.currentTimeMillis() + 1_500;
+        try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", node.address()),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(job("c", "next century", null, "2100-01-01T00:00:00Z"));
+            producer.send(job("c", "behind it", null, null));
+            producer.send(job("a", "a1", null, null));
+            producer.send(job("a", "a2", null, "" + soonMs));
+            producer.send(job("b", "stale", 1L, null));
+            producer.send(job("b", "b1", null, "no time"));
+            producer.send(job("a", "a3", null, null));
+        }
+        var seen = new ArrayList<String>();
+        try (var worker = worker("planned")) {
+            while (seen.size() < 4) {
+                List<ConsumerRecord<String, String>> some = take(worker);
+                assertEquals(some.size(), some.stream().map(ConsumerRecord::key).distinct().count());
+                assertTrue(!shown(some).contains("a2#1") || System.currentTimeMillis() >= soonMs, "a2 came early");
+                some.forEach(worker::acknowledge);
+                seen.addAll(shown(some));
+            }
+            worker.commitSync();
+        }
+        assertEquals(List.of("a1#1", "b1#1", "a2#1", "a3#1"), seen);
+        assertEquals(Optional.of(2L), progress("planned").lag());
+    }
+
+    private static ProducerRecord<String, String> job(String key, String value, Long timestampMs, String notBefore) {
+        var record = new ProducerRecord<>("planned", 0, timestampMs, key, value);
+        if (notBefore != null) record.headers().add("at", notBefore.getBytes(StandardCharsets.UTF_8));
+        return record;
     }
 
     @Test

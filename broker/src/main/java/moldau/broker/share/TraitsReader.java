@@ -1,0 +1,78 @@
+package moldau.broker.share;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
+import moldau.state.share.RecordTraits;
+import moldau.state.share.Scheduling;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Header;
+import moldau.wire.batch.Records;
+
+/// Reads from the records of a batch what a group's [Scheduling] asks about: key, age, and the time in a header.
+///
+/// @param unreadable hears the offset of a record whose header names no time; it is delivered as if it had none
+record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable) {
+    private static final int TIME_BYTES_MAX = 64;
+    /// Of FNV-1a.
+    private static final long HASH_BASIS = 0xcbf29ce484222325L;
+    private static final long HASH_PRIME = 0x100000001b3L;
+
+    /// Of its records from an offset on.
+    List<RecordTraits> of(Batch batch, long from) {
+        var traits = new ArrayList<RecordTraits>();
+        try (var records = new Records()) {
+            for (records.over(batch); records.next(); ) if (records.offset() >= from) traits.add(of(records));
+        }
+        return traits;
+    }
+
+    private RecordTraits of(Records at) {
+        long notBeforeMs = notBeforeMs(at);
+        // A record does not age while it waits for its time. One without a timestamp has no age.
+        long bornMs = Math.max(at.timestamp(), notBeforeMs);
+        boolean isExpired = scheduling.ttlMs() >= 0 && bornMs >= 0 && wallMs - bornMs > scheduling.ttlMs();
+        long key = scheduling.isOrderedByKey() && at.hasKey() ? hash(at.key()) : RecordTraits.NO_KEY;
+        return new RecordTraits(at.offset(), key, notBeforeMs - wallMs, isExpired);
+    }
+
+    private static long hash(ByteBuffer key) {
+        long hash = HASH_BASIS;
+        while (key.hasRemaining()) hash = (hash ^ key.get() & 0xff) * HASH_PRIME;
+        return hash == RecordTraits.NO_KEY ? HASH_BASIS : hash;
+    }
+
+    /// Of several headers of that name the last counts, as with Kafka's `lastHeader`.
+    private long notBeforeMs(Records at) {
+        if (scheduling.notBeforeHeader().isEmpty()) return Batch.NO_TIMESTAMP;
+        for (Header each : at.headers().reversed()) {
+            if (!each.key().equalsIgnoreCase(scheduling.notBeforeHeader())) continue;
+            if (each.value() == null) break;
+            OptionalLong time = time(each.value());
+            if (time.isEmpty()) unreadable.accept(at.offset());
+            return Math.max(Batch.NO_TIMESTAMP, time.orElse(Batch.NO_TIMESTAMP));
+        }
+        return Batch.NO_TIMESTAMP;
+    }
+
+    /// Milliseconds since 1970 as eight bytes or as digits, or a time of ISO 8601 with its zone.
+    static OptionalLong time(ByteBuffer value) {
+        if (value.remaining() == Long.BYTES && value.get(value.position()) == 0) {
+            return OptionalLong.of(value.getLong(value.position()));
+        }
+        if (value.remaining() > TIME_BYTES_MAX) return OptionalLong.empty();
+        // Mappers of headers to JSON put quotes around a text.
+        String text = StandardCharsets.UTF_8.decode(value.duplicate()).toString().replace('"', ' ').strip();
+        try {
+            return OptionalLong.of(text.chars().allMatch(Character::isDigit) ? Long.parseLong(text)
+                    : OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli());
+        } catch (NumberFormatException | DateTimeParseException | ArithmeticException _) {
+            return OptionalLong.empty();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package moldau.state.share;
+
+/// What a share group wants beyond Kafka's rules of when a record is delivered: its settings `moldau.share.*`.
+///
+/// @param backoffMs before a record that came back once is delivered again; it doubles with each delivery
+/// @param notBeforeHeader whose value is the time before which a record is not delivered; empty for none
+/// @param isOrderedByKey whether a record waits until those before it that have its key are finished
+/// @param ttlMs the age from which a record is given up instead of delivered; below 0 for none
+public record Scheduling(long backoffMs, long backoffMaxMs, String notBeforeHeader, boolean isOrderedByKey,
+        long ttlMs) {
+    /// Of one partition, beyond the records that may be locked: a leader goes through them all with each change, and
+    /// the state that is stored has to fit into one record.
+    static final int WAITING_MAX = 10_000;
+
+    public static final Scheduling NONE = new Scheduling(0, 0, "", false, -1);
+
+    /// Whether the records of a batch have to be looked at one by one.
+    public boolean readsRecords() {
+        return isOrderedByKey || ttlMs >= 0 || !notBeforeHeader.isEmpty();
+    }
+
+    /// Whether records may wait while later ones are delivered.
+    boolean holdsBack() {
+        return isOrderedByKey || backoffMs > 0 || !notBeforeHeader.isEmpty();
+    }
+
+    /// How long a record waits that has come back after so many deliveries.
+    long delayMs(int deliveries) {
+        double doubled = Math.scalb((double) backoffMs, deliveries - 1);
+        return (long) Math.min(doubled, Math.max(backoffMs, backoffMaxMs));
+    }
+}
