@@ -199,8 +199,7 @@ final class KafkaConsumerGroups {
     }
 
     /// @param missing topics that were named and do not exist
-    /// @return whether all was done
-    static boolean deleteOffsets(
+    static void deleteOffsets(
             PrintStream out, Groups groups, String name, List<TopicPartition> partitions, List<String> missing) {
         SortedMap<TopicPartition, Short> codes = new TreeMap<>();
         Refused why = null;
@@ -222,6 +221,5 @@ final class KafkaConsumerGroups {
         for (String each : missing) {
             out.printf(format, each, "-", "Error: " + Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
-        return isAll && missing.isEmpty();
     }
 }

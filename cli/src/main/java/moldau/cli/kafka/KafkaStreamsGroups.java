@@ -98,14 +98,19 @@ final class KafkaStreamsGroups {
         Tool.conflicts(given, SOME_INTERNAL, ALL_INTERNAL);
     }
 
-    /// @return whether all was done
+    /// @return false if something cannot be described. What a group refuses is no failure, as Kafka's tool has it
     private boolean act() {
         var names = new TreeSet<>(given.all("--group"));
         if (given.has("--all-groups")) for (ListGroupsResponse.Group each : all()) names.add(each.groupId());
-        if (given.has("--delete")) return delete(List.copyOf(names));
-        if (given.has("--reset-offsets")) return reset(List.copyOf(names));
-        if (given.has("--delete-offsets")) return deleteOffsets(names.getFirst());
-        if (given.has("--list")) list();
+        if (given.has("--describe")) return describe(names);
+        if (given.has("--delete")) delete(List.copyOf(names));
+        else if (given.has("--reset-offsets")) reset(List.copyOf(names));
+        else if (given.has("--delete-offsets")) deleteOffsets(names.getFirst());
+        else list();
+        return true;
+    }
+
+    private boolean describe(SortedSet<String> names) {
         boolean isAll = true;
         for (String each : names) isAll &= new StreamsGroupTables(terminal, given, admin, each).describe();
         return isAll;
@@ -162,7 +167,7 @@ final class KafkaStreamsGroups {
         return true;
     }
 
-    private boolean delete(List<String> names) {
+    private void delete(List<String> names) {
         var existing = all().stream().map(ListGroupsResponse.Group::groupId).toList();
         var deleted = new TreeMap<String, SortedSet<String>>();
         KafkaConsumerGroups.delete(out, "streams", names, name -> {
@@ -179,10 +184,9 @@ final class KafkaStreamsGroups {
             out.println("Deletion of associated internal topics of the streams groups ('"
                     + String.join("', '", cleared) + "') was successful.");
         }
-        return cleared.size() == names.size();
     }
 
-    private boolean reset(List<String> names) {
+    private void reset(List<String> names) {
         // Looked at first, so that a wrong name changes nothing.
         var doomed = new TreeMap<String, SortedSet<String>>();
         var strange = new TreeSet<>(given.all(SOME_INTERNAL));
@@ -198,13 +202,13 @@ final class KafkaStreamsGroups {
                     + String.join(", ", names));
         }
         var done = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS).run(terminal, names);
-        return done.stream().filter(each -> deleteTopics(each, doomed.get(each))).toList().size() == names.size();
+        for (String each : done) deleteTopics(each, doomed.get(each));
     }
 
-    private boolean deleteOffsets(String name) {
+    private void deleteOffsets(String name) {
         var missing = new ArrayList<String>();
         List<TopicPartition> partitions = given.has("--all-input-topics") ? committedInputs(groups, name)
                 : Topics.named(given, given.all("--input-topic"), admin, missing);
-        return KafkaConsumerGroups.deleteOffsets(out, groups, name, partitions, missing);
+        KafkaConsumerGroups.deleteOffsets(out, groups, name, partitions, missing);
     }
 }

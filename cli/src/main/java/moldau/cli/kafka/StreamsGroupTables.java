@@ -46,7 +46,6 @@ final class StreamsGroupTables {
             out.println("\nError: No topology description is stored for streams group '" + name + "'.");
             return false;
         }
-        if (group.members().isEmpty()) out.println("\nError: Streams group '" + name + "' has no active members.");
         if (given.has("--state")) state();
         else if (given.has("--members")) members();
         else offsets();
@@ -54,6 +53,7 @@ final class StreamsGroupTables {
     }
 
     private void state() {
+        if (group.members().isEmpty()) out.println("\nError: Streams group '" + name + "' has no active members.");
         FindCoordinatorResponse.Coordinator at = admin.groups().coordinator(name);
         String coordinator = at.host() + ":" + at.port() + " (" + at.nodeId() + ")";
         String assignor = group.assignorName() == null ? "" : group.assignorName();

@@ -147,6 +147,24 @@ class StreamsProtocolTest {
     }
 
     @Test
+    void aStaticInstanceIsWaitedForAndComesBackWithoutARebalance() throws Exception {
+        create("fixed");
+        Properties settings = lab.settings("fixed", "fixed");
+        settings.putAll(Map.of("group.protocol", "streams", "group.instance.id", "one"));
+        int[] epochs = new int[2];
+        for (int life = 0; life < epochs.length; life++) {
+            try (var streams = new KafkaStreams(words("fixed", "counts"), settings)) {
+                streams.start();
+                lab.write("fixed-in", "1=a");
+                assertEquals("a=" + (life + 1), lab.read("fixed-out", life + 1).getLast());
+                epochs[life] = lab.admin().groups().describe("fixed").epoch();
+            }
+            assertEquals(-2, lab.admin().groups().describe("fixed").members().getFirst().epoch());
+        }
+        assertEquals(epochs[0], epochs[1]);
+    }
+
+    @Test
     void oneInstanceCanEndAll() throws Exception {
         create("end");
         try (KafkaStreams first = instance("end", 1, "counts", "streams");
