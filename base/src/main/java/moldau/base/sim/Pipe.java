@@ -41,6 +41,7 @@ final class Pipe {
 
     void send(byte[] bytes) {
         heldBytes += bytes.length;
+        from.host().sent(bytes.length);
         int pieceMax = universe.weather().pieceBytesMax();
         if (pieceMax == 0) {
             fly(bytes, End.NOT);

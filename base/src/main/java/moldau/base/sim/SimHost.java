@@ -17,6 +17,7 @@ public final class SimHost {
     private boolean powered = true;
     private long stalledUntilNanos;
     private long pausedUntilNanos;
+    private long sentBytes;
     private int timesSlower = 1;
     private int timesSlowerDisks = 1;
 
@@ -114,6 +115,15 @@ public final class SimHost {
     /// From now on jobs that block take so many times as long.
     public void slowDownDisks(int times) {
         timesSlowerDisks = times;
+    }
+
+    /// Over all its connections, in all its lives.
+    public long sentBytes() {
+        return sentBytes;
+    }
+
+    void sent(int bytes) {
+        sentBytes += bytes;
     }
 
     long mailNanos() {

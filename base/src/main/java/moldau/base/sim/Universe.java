@@ -27,6 +27,8 @@ public final class Universe {
     private final Map<String, SimHost> hosts = new TreeMap<>();
     private final PriorityQueue<Happening> heap = new PriorityQueue<>();
     private Witness witness = Witness.NONE;
+    /// Null while work takes no time.
+    private Costs costs;
     private long nowNanos;
     private long events;
     private long fingerprint;
@@ -50,6 +52,10 @@ public final class Universe {
 
         void cancel() {
             task = null;
+        }
+
+        boolean isCancelled() {
+            return task == null;
         }
 
         @Override
@@ -97,6 +103,11 @@ public final class Universe {
         this.witness = witness;
     }
 
+    /// From now on work takes time.
+    public void charge(Costs costs) {
+        this.costs = costs;
+    }
+
     Witness witness() {
         return witness;
     }
@@ -128,7 +139,7 @@ public final class Universe {
     Happening add(long atNanos, long tie, SimWorld world, SimLoop loop, Task task) {
         Happening happening =
                 new Happening(Math.max(atNanos, nowNanos), tie, world, loop, task);
-        heap.add(happening);
+        if (costs == null || !costs.holds(happening)) heap.add(happening);
         return happening;
     }
 
@@ -158,10 +169,26 @@ public final class Universe {
             nowNanos = next.atNanos;
             events++;
             fingerprint = Chance.mix(fingerprint ^ nowNanos, next.loop == null ? -1 : next.loop.id());
-            run(next);
+            if (costs == null || next.world == null) run(next);
+            else if (!costs.waits(next, next.loop)) runCharged(next);
             return true;
         }
         return false;
+    }
+
+    private void runCharged(Happening next) {
+        costs.begin(next.loop);
+        run(next);
+        long endNanos = nowNanos + costs.end(next.world.host());
+        for (Happening each : costs.takeCaused()) {
+            each.atNanos = Math.max(each.atNanos, endNanos);
+            heap.add(each);
+        }
+        if (next.loop == null) return;
+        add(endNanos, next.tie, null, null, () -> {
+            Happening waited = costs.next(next.loop);
+            if (waited != null && waited.world.isAlive()) runCharged(waited);
+        });
     }
 
     private void run(Happening next) {

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
+import moldau.trials.scale.ScaleTrial;
 import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Profile;
 import moldau.trials.simulation.Report;
@@ -19,7 +20,9 @@ import moldau.trials.simulation.Trace;
 ///   swarm --seeds N | --hours H [--from S]   fresh seeds; a JSON line for each failure, shrunk
 ///         [--broken N] [--shrink no]         ends after so many failures; leaves them as they are
 ///   swarm --only SEED,SEED                   these
-///   all: --shape single|brokers|quorum|changing|voting|tended|transacting
+///   scale [--brokers N] [--partitions N]     what a large cluster takes, with the costs of its work
+///         [--restarts N]
+///   else: --shape single|brokers|quorum|changing|voting|tended|transacting
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
@@ -43,7 +46,7 @@ public final class Simulate {
         } catch (IllegalArgumentException notUnderstood) {
             System.err.println("moldau simulate: " + notUnderstood.getMessage());
             System.err.println("  run SEED [--log full] [--until MS] | shrink SEED [--runs N]"
-                    + " | swarm --seeds N | --hours H [--from SEED]");
+                    + " | swarm --seeds N | --hours H [--from SEED] | scale [--brokers N] [--partitions N]");
             code = 2;
         }
         System.exit(code);
@@ -56,12 +59,20 @@ public final class Simulate {
     }
 
     private int run() {
-        return switch (options.word("run, shrink or swarm")) {
+        return switch (options.word("run, shrink, swarm or scale")) {
             case "run" -> repeat();
             case "shrink" -> shrink();
             case "swarm" -> new Swarm(this::plan, options).run();
-            default -> throw new IllegalArgumentException("expected run, shrink or swarm");
+            case "scale" -> scale();
+            default -> throw new IllegalArgumentException("expected run, shrink, swarm or scale");
         };
+    }
+
+    private int scale() {
+        new ScaleTrial(Integer.parseInt(options.text("brokers", "10")),
+                Integer.parseInt(options.text("partitions", "10000")), System.out::println)
+                .run(Integer.parseInt(options.text("restarts", "2")));
+        return 0;
     }
 
     private Plan plan(long seed) {
