@@ -268,7 +268,7 @@ final class CachedEntries {
         if (isLoss) unknownUntil = Math.max(unknownUntil, entries.numberInKey(keyed.suffixBytes));
         byte[] session = isLoss && keyed == Keyed.SESSIONS ? entries.key() : null;
         remove();
-        if (session != null && entries.find(SessionKey.ofAll(session))) remove();
+        if (session != null && entries.find(SessionKey.ofAll(session, session.length - keyed.suffixBytes))) remove();
     }
 
     /// Lets all changes go on, by their last update. What they cause may be held back anew.

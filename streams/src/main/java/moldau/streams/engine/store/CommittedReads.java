@@ -19,7 +19,7 @@ public final class CommittedReads {
     private CommittedReads() {}
 
     /// Whether this thread is within such a query.
-    static boolean areAsked() {
+    public static boolean areAsked() {
         return isEverAsked && WITHIN.isBound();
     }
 

@@ -109,8 +109,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     /// that nobody below has heard of need not wait to be deleted there.
     private boolean isAbsentBelow(Windowed<Bytes> session) {
         long end = session.window().end();
-        if (inner instanceof MemorySessions) return inner.fetchSession(session.key(), session.window().start(),
-                end) == null;
+        if (inner instanceof MemorySessions) {
+            return inner.fetchSession(session.key(), session.window().start(), end) == null;
+        }
         return inner instanceof DiskSessions && (held.hasAllFrom(end) || areAll(held.sessions(session.key()), end));
     }
 
@@ -136,8 +137,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         }
         byte[] from = new byte[Long.BYTES];
         Longs.put(from, 0, earliestEnd);
-        held.copy(Bytes.wrap(SessionKey.ofAll(SessionKey.of(new Windowed<>(key, new SessionWindow(0, 0))).get())),
-                from);
+        held.copy(Bytes.wrap(SessionKey.ofAll(key.get(), key.get().length)), from);
     }
 
     /// The sessions of a key, from the cache alone; null if it cannot have them all.

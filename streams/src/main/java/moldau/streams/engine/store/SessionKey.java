@@ -13,10 +13,12 @@ final class SessionKey {
 
     private SessionKey() {}
 
-    /// The key under which a cache notes what it knows of all sessions that have the key of this one.
-    static byte[] ofAll(byte[] session) {
-        byte[] bytes = session.clone();
-        Arrays.fill(bytes, bytes.length - SUFFIX_BYTES, bytes.length, (byte) ALL);
+    /// The key under which a cache notes what it knows of all sessions of a key.
+    ///
+    /// @param keyLength of the bytes, which may be those of a session
+    static byte[] ofAll(byte[] key, int keyLength) {
+        byte[] bytes = Arrays.copyOf(key, keyLength + SUFFIX_BYTES);
+        Arrays.fill(bytes, keyLength, bytes.length, (byte) ALL);
         return bytes;
     }
 

@@ -20,7 +20,7 @@ public interface StoreContext extends StateStoreContext {
     /// The memory for held back changes that the tasks of a thread share.
     Cache cache();
 
-    /// Whether the caller is the thread of a task that runs. Only that may change a cache; others merely ask.
+    /// Whether the caller is the thread of a task that runs, and asks as that. Only it may change a cache.
     default boolean isAtWork() {
         return false;
     }

@@ -87,8 +87,9 @@ final class Uncommitted {
     /// its place in the database's memory at once.
     synchronized void giveTo(Taker taker) throws RocksDBException {
         if (changes != null) {
-            for (Map.Entry<Bytes, Change> each : changes.entrySet()) taker.take(each.getKey().get(),
-                    each.getValue().value);
+            for (Map.Entry<Bytes, Change> each : changes.entrySet()) {
+                taker.take(each.getKey().get(), each.getValue().value);
+            }
             return;
         }
         for (int position : PackedOrder.nearlySorted(packed)) {

@@ -18,6 +18,7 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
@@ -304,7 +305,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public boolean isAtWork() {
-        return task.now.worker == Thread.currentThread();
+        return task.now.worker == Thread.currentThread() && !CommittedReads.areAsked();
     }
 
     @Override

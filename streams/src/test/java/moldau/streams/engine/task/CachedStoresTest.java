@@ -1,5 +1,8 @@
 package moldau.streams.engine.task;
 
+import java.util.Map;
+import moldau.streams.engine.store.CommittedReads;
+import static moldau.client.common.IsolationLevel.READ_COMMITTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -180,6 +183,27 @@ class CachedStoresTest {
         task.prepareCommit();
 
         assertEquals(List.of("k0=1000 of in@2997 h2997", "k2=1000 of in@2999 h2999", "k1=1001 of in@3000 h3000"), seen);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void whatTheTasksThreadReadsAsCommittedIsNotRemembered() {
+        task = new Bench(directory).task(stores());
+        task.activate(0);
+        var values = (KeyValueStore<String, String>) task.stateStores().get("values");
+        var sessions = (SessionStore<String, String>) task.stateStores().get("sessions");
+        sessions.put(new Windowed<>("k", new SessionWindow(1, 2)), "committed");
+        task.prepareCommit();
+        task.logged(Map.of());
+        assertEquals(1, CommittedReads.call(READ_COMMITTED, () -> all(sessions.findSessions("k", 0, 9))).size());
+        values.put("k", "new");
+        task.prepareCommit();
+        task.stores.forget();
+
+        assertNull(CommittedReads.call(READ_COMMITTED, () -> values.get("k")));
+
+        assertEquals("new", values.get("k"));
+        task.close(false);
     }
 
     @Test
