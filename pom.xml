@@ -37,6 +37,7 @@
     <module>trials</module>
     <module>kafka-tests</module>
     <module>swap</module>
+    <module><!-- It has no code. -->bom</module>
   </modules>
 
   <properties>
@@ -216,9 +217,42 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pdist package -DskipTests: target/moldau-VERSION.tar.gz -->
+      <!-- mvn -Pdist package -DskipTests: docs/install.md -->
       <id>dist</id>
       <modules><module>dist</module></modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution><id>javadoc</id><goals><goal>jar</goal></goals></execution>
+            </executions>
+            <configuration>
+              <!-- Machinery and generated messages are many pages that no program may rely on. -->
+              <excludePackageNames>*.engine:*.engine.*:moldau.client.net:moldau.client.net.*:moldau.base.sim:moldau.wire.message:moldau.wire.record</excludePackageNames>
+              <doclint>none</doclint>
+              <additionalOptions>--no-fonts</additionalOptions>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <quiet>true</quiet>
+              <use>false</use>
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+              </additionalJOptions>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn -Plong verify: what mvn verify leaves out, and nothing else. -->

@@ -18,9 +18,10 @@ jdk_feature() {
   [ "$JDK_FEATURE" -ge 25 ] 2> /dev/null
 }
 
-# JAVA_HOME, then PATH, then the usual install directories.
+# A package's own runtime, then JAVA_HOME, then PATH, then the usual install directories.
 find_jdk() {
   local on_path dir
+  if jdk_feature "${MOLDAU_HOME:-.}/runtime"; then JDK=${MOLDAU_HOME:-.}/runtime; return; fi
   if [ -n "${JAVA_HOME:-}" ] && jdk_feature "$JAVA_HOME"; then JDK=$JAVA_HOME; return; fi
   if on_path=$(type -P java) && on_path=$(readlink -f "$on_path" 2> /dev/null); then
     if jdk_feature "${on_path%/bin/java}"; then JDK=${on_path%/bin/java}; return; fi
@@ -63,14 +64,34 @@ build() {
     mkdir -p "$LIB"
     { exec 9> "$LIB/.lock" && flock 9; } 2> /dev/null || true
     [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ] && exit 0
-    say "moldau: building (a minute or two, once) ..."
+    if [ -e "$LIB/.built" ]; then say "moldau: building, since sources have changed"
+    else say "moldau: building this clone with Maven, once: a minute or two, and what it has to fetch"; fi
     touch "$LIB/.began"
     JAVA_HOME=$JDK PATH=$JDK/bin:$PATH MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
-      mvn -B -q -Dstyle.color=never -Dmaven.test.skip=true -pl cli,swap/plugins -am package 1>&2 9>&- || exit 1
+      mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl cli,swap/plugins -am package 2>&1 9>&- | progress 9>&-
+    [ "${PIPESTATUS[0]}" = 0 ] || exit 1
     mv "$LIB/.began" "$LIB/.built"
     rm -f "$LIB"/*.aot
+    step "preparing quick starts"
     train 9>&-
+    step built
   ) || { say "moldau: the build failed, see above"; exit 1; }
+}
+
+step() { printf '  %3d s  %s\n' "$SECONDS" "$*" >&2; }
+
+# Of Maven's lines: which module it is at, that it still fetches, and all that is not mere information.
+progress() {
+  local line modules=0 fetched=0 module='^\[INFO\] Building ([^ ]+) .*\[[0-9]+/([0-9]+)\]$'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      step "$((++modules))/${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
+    elif [[ $line == *"Downloaded from "* ]]; then
+      if ((++fetched % 50 == 1)); then step "fetching libraries and Maven's plug-ins: $fetched so far"; fi
+    elif [[ $line == *[A-Za-z]*[A-Za-z]* && $line != *"[INFO]"* && $line != *"[WARNING]"* ]]; then
+      say "$line"
+    fi
+  done
 }
 
 # The AOT caches: classes loaded and linked beforehand, one for a server and one for every other command,

@@ -14,6 +14,9 @@
   <properties>
     <fuzz.class>moldau.cli.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
+    <!-- It is no library. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

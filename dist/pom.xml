@@ -10,12 +10,20 @@
   <artifactId>moldau-dist</artifactId>
   <packaging>pom</packaging>
   <name>moldau-dist</name>
-  <description>What is installed on a machine without sources: launcher, scripts, configuration, jars.</description>
+  <description>What is installed on a machine without sources: archives, a Debian package, an image, a repository.</description>
+
+  <properties>
+    <!-- The steps of dist/pack; all without any. -->
+    <packages/>
+  </properties>
 
   <dependencies>
-    <!-- Makes the archive the last thing that is built; its files are taken from cli/target/dist. -->
+    <!-- They make this the last thing that is built; the files are taken from their folders. -->
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-plugins</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-kafka-streams-test-utils</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 
   <build>
@@ -35,6 +43,21 @@
               <attach>false</attach>
               <outputDirectory>${project.basedir}/../target</outputDirectory>
               <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>packages</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>bash</executable>
+              <commandlineArgs>pack ${packages}</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -13,6 +13,9 @@
 
   <properties>
     <trials.forks>2C</trials.forks>
+    <!-- It is no library. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

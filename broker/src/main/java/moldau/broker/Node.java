@@ -172,6 +172,8 @@ public final class Node {
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException why ? why : failed;
         }
+        // Scripts wait for these two lines of Kafka's; Testcontainers for the first.
+        if (broker != null) LOG.info("[Broker id={}] Transitioning from RECOVERY to RUNNING", settings.nodeId());
         LOG.info("[KafkaRaftServer nodeId={}] Kafka Server started", settings.nodeId());
         return this;
     }

@@ -44,6 +44,7 @@ public final class ServerStart {
                 .value("--join", "host:port", "join the cluster of that node; the same again starts it again;"
                         + " with --secure where `moldau server invite` says")
                 .value("--token-file", "file", "the token of that invitation, which is asked for else")
+                .flag("--format", "format empty directories for the cluster that the variable CLUSTER_ID names")
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());
@@ -64,7 +65,7 @@ public final class ServerStart {
         }
         if (isMade) warnOfOtherAddress(terminal, given, settings, file);
         log(environment, !isTold, settings);
-        Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""));
+        Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"));
         Server server = started.server();
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
@@ -105,9 +106,10 @@ public final class ServerStart {
     /// @param tookMs until clients could use it
     private record Started(Server server, long tookMs) {}
 
-    private static Started start(NodeSettings settings, String file, String clusterId) {
+    private static Started start(NodeSettings settings, String file, String clusterId, boolean formats) {
         Ending ending = null;
         try {
+            if (formats) FirstFormat.ifEmpty(settings, clusterId);
             Server server = Server.launch(settings, clusterId);
             ending = new Ending(server);
             ending.onSignal();

@@ -1,0 +1,42 @@
+package moldau.cli.server;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.metadata.Format;
+import moldau.broker.metadata.MetaProperties;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.server.NodeStorage;
+import moldau.state.cluster.Bootstrap;
+import moldau.state.cluster.Features;
+
+/// `server start --format`: any node formats its empty directories, as a container must, where nobody types a command
+/// before the first start.
+final class FirstFormat {
+    private FirstFormat() {}
+
+    static void ifEmpty(NodeSettings settings, String clusterId) {
+        if (Stream.concat(settings.logDirs().stream(), Stream.of(settings.metadataLogDir()))
+                .anyMatch(each -> Files.exists(Path.of(each, MetaProperties.FILE.text())))) return;
+        if (clusterId.isBlank()) {
+            throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS",
+                    "--format takes the cluster's id from the variable CLUSTER_ID, which is not set")
+                    .hint("for a new cluster", "kafka-storage.sh random-uuid, and the same for all of its nodes");
+        }
+        var storage = new NodeStorage(settings);
+        storage.format(clusterId, quorum(settings, storage), Bootstrap.atFormat(Features.METADATA_LATEST), false);
+    }
+
+    /// Several controllers that each founded a quorum would be as many clusters, and none that did would wait for ever.
+    private static Format.Quorum quorum(NodeSettings settings, NodeStorage storage) {
+        if (!settings.voters().isEmpty()) return Format.Quorum.None.FIXED;
+        if (!settings.isController()) return Format.Quorum.None.ELSEWHERE;
+        if (settings.isBroker() && settings.bootstrap().size() <= 1) return storage.standalone();
+        throw Failure.of(Exit.FAILED, "M-2013 NO_VOTERS", "--format cannot know who votes first in this quorum")
+                .hint("name the voters", "controller.quorum.voters")
+                .hint("or format by hand", "kafka-storage.sh format with --standalone, --initial-controllers or"
+                        + " --no-initial-controllers");
+    }
+}

@@ -1,0 +1,25 @@
+# Sourced by dist/pack: the Debian package. Its files are beside this one.
+
+debian() {
+  has "Debian package" dpkg-deb dpkg || return 0
+  local root=$WORK/debian version=${VERSION/-/\~} arch deb
+  arch=$(dpkg --print-architecture)
+  deb=$OUT/moldau_${version}_$arch.deb
+  rm -rf "$root"
+  install_tree "$root/usr/lib/moldau"
+  mkdir -p "$root"/{usr/bin,usr/share/doc/moldau,etc/moldau,DEBIAN}
+  ln -s ../lib/moldau/moldau "$root/usr/bin/moldau"
+  ln -s ../../../lib/moldau/docs "$root/usr/share/doc/moldau/docs"
+  cp LICENSE "$root/usr/share/doc/moldau/copyright"
+  sed 's|^log.dirs=.*|log.dirs=/var/lib/moldau/data|; s| bin/kafka-| /usr/lib/moldau/bin/kafka-|' config/server.properties \
+    > "$root/etc/moldau/server.properties"
+  install -D -m 644 dist/debian/default "$root/etc/default/moldau"
+  install -D -m 644 dist/debian/moldau.service "$root/lib/systemd/system/moldau.service"
+  install -m 755 dist/debian/{postinst,prerm,postrm} "$root/DEBIAN"
+  (cd "$root" && find etc -type f -printf '/%p\n' > DEBIAN/conffiles && find usr lib -type f -exec md5sum {} + > DEBIAN/md5sums)
+  sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" dist/debian/control > "$root/DEBIAN/control"
+  # Debian's usual xz would take minutes over these bytes.
+  dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "$deb" > /dev/null
+  rm -rf "$root"
+  made "$deb"
+}

@@ -1,0 +1,23 @@
+# Sourced by dist/pack: the libraries as a Maven repository in a folder, which a file: address or any web server offers.
+
+repository() {
+  local repository=$OUT/repository pom artifact folder jar file
+  rm -rf "$repository"
+  for pom in pom.xml */pom.xml swap/*/pom.xml; do
+    artifact=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>:\1:p' "$pom")
+    # Programs, and what serves our own build and tests.
+    case $artifact in *-cli | *-demo | *-dist | *-schema | *-renamer | *-trials | *-kafka-tests) continue ;; esac
+    folder=$repository/dev/moldau/$artifact/$VERSION
+    mkdir -p "$folder"
+    cp "$pom" "$folder/$artifact-$VERSION.pom"
+    for jar in "$(dirname "$pom")/target/$artifact-$VERSION"{,-sources,-javadoc}.jar; do
+      [ ! -e "$jar" ] || cp "$jar" "$folder"
+    done
+    for file in "$folder"/*; do sha1 "$file" > "$file.sha1"; done
+  done
+  made "$repository"
+}
+
+sha1() {
+  if command -v sha1sum > /dev/null; then sha1sum "$1"; else shasum "$1"; fi | cut -d' ' -f1
+}
