@@ -21,6 +21,12 @@
     <module>trials</module>
   </modules>
 
+  <properties>
+    <!-- Its jars are made of the classes of others, whose sources and javadoc have other names. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
+  </properties>
+
   <build>
     <pluginManagement>
       <plugins>

@@ -10,10 +10,4 @@
   <artifactId>moldau-swap-renamer</artifactId>
   <name>moldau-swap-renamer</name>
   <description>Build time only: gives our compiled classes Apache's names.</description>
-
-  <properties>
-    <!-- It is no library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
-  </properties>
 </project>

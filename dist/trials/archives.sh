@@ -1,0 +1,42 @@
+# Sourced by `try`: the archives with a runtime, unpacked by a user without rights on a bare Debian.
+
+archives() {
+  ROOT=$SCRATCH/archives/root USER_IDS=1234:1234 VARIABLES=(PATH=/usr/bin:/bin) HOME_OF_MOLDAU=/srv/moldau
+  local node=(/srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --override log.dirs=/srv/data/logs)
+  local unzipped=$SCRATCH/archives/unzipped
+  cp -a "$SCRATCH/bare" "$ROOT"
+  boot
+  mkdir -p "$ROOT"/srv/{moldau,data} "$unzipped"
+  tar -xzf "$PACKAGES"/*-linux-*.tar.gz -C "$ROOT/srv/moldau" --strip-components=1
+  chown -R "$USER_IDS" "$ROOT/srv"
+
+  # Of two that are the same, one takes the tour and the other is the upgrade.
+  if compgen -G "$PACKAGES/*.zip" > /dev/null; then
+    unzip -q "$PACKAGES"/*.zip -d "$unzipped"
+  else
+    echo "no .zip was made"
+    tar -xzf "$PACKAGES"/*-linux-*.tar.gz -C "$unzipped"
+  fi
+  diff -r "$ROOT/srv/moldau" "$unzipped"/*/
+  diff <(cd "$ROOT/srv/moldau" && find . -printf '%p %M\n' | sort) <(cd "$unzipped"/*/ && find . -printf '%p %M\n' | sort)
+
+  start "${node[@]}"
+  # Its first use makes the caches, beside the node.
+  for _ in $(seq 900); do
+    [ -e "$ROOT/srv/moldau/lib/.training" ] || break
+    sleep 0.1
+  done
+  has_fitting_caches
+  tour
+  stop
+
+  # This one is root's, as below /opt: its user can write nothing there.
+  rm -r "$ROOT/srv/moldau"
+  mv "$unzipped"/*/ "$ROOT/srv/moldau"
+  start "${node[@]}"
+  has_the_tours_data
+  stop
+  over_earlier_data /srv/data/logs "${node[@]}"
+  rm -r "$ROOT/srv/moldau"
+  [ -e "$ROOT/srv/data/logs/meta.properties" ] || fail "the data went with the archive"
+}

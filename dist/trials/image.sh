@@ -1,0 +1,97 @@
+# Sourced by `try`: the image, unpacked and started as an engine would, in the ways that Apache Kafka's image is used.
+
+image() {
+  local layout=$SCRATCH/image/layout volume=$SCRATCH/image/volume manifest config command
+  HOME_OF_MOLDAU=/opt/kafka
+  mkdir -p "$layout"
+  tar -xf "$PACKAGES"/*-image-*.tar -C "$layout"
+  (cd "$layout/blobs/sha256" && for each in *; do echo "$each  $each"; done | sha256sum --check --quiet)
+  manifest=$layout/$(jq -r '.manifests[0].digest' "$layout/index.json" | blob_files)
+  config=$layout/$(jq -r .config.digest "$manifest" | blob_files)
+  # What `docker load` reads names the same.
+  [ "$(jq -r '.[0] | .Config, .Layers[]' "$layout/manifest.json")" = "$(jq -r '.config.digest, .layers[].digest' "$manifest" | blob_files)" ]
+  USER_IDS=$(jq -r .config.User "$config")
+  mapfile -t VARIABLES < <(jq -r '.config.Env[]' "$config")
+  mapfile -t command < <(jq -r '.config.Cmd[]' "$config")
+
+  new_container first
+  cp -a "$ROOT/var/lib/kafka/data" "$volume"
+  mount --bind "$volume" "$ROOT/var/lib/kafka/data"
+  has_fitting_caches
+  start KAFKA_LOG_DIRS=/var/lib/kafka/data/logs "${command[@]}"
+  tour
+  inside sh -c 'nc -z localhost 9092 && /opt/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server localhost:9092' > /dev/null
+  stop
+  as_testcontainers
+  as_compose
+
+  new_container second
+  mount --bind "$volume" "$ROOT/var/lib/kafka/data"
+  cp "$ROOT/opt/kafka/config/server.properties" "$ROOT/mnt/shared/config"
+  echo log.dirs=/var/lib/kafka/data/logs >> "$ROOT/mnt/shared/config/server.properties"
+  start "${command[@]}"
+  has_the_tours_data
+  stop
+  echo "a new container with a mounted file goes on with the volume of the old"
+  over_earlier_data /var/lib/kafka/data/logs "${command[@]}"
+}
+
+blob_files() { sed 's|^sha256:|blobs/sha256/|'; }
+
+new_container() {
+  local layer
+  ROOT=$SCRATCH/image/$1
+  mkdir "$ROOT"
+  for layer in $(jq -r '.layers[].digest' "$manifest" | blob_files); do
+    tar -xzpf "$layout/$layer" -C "$ROOT" --numeric-owner
+  done
+  boot
+}
+
+round_trip() { # options of the client...
+  moldau topic create trip "$@" > /dev/null
+  echo there | moldau produce trip "$@" > /dev/null 2>&1
+  [ "$(moldau consume trip -g back --from-beginning --exit -f '%v' "$@")" = there ] || fail "a record did not come back"
+}
+
+# The variables of its KafkaContainer, whose command waits for a script that names the published port.
+as_testcontainers() {
+  spawn CLUSTER_ID=4L6g3nShT-eMCtK--X86sw KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker,controller \
+    KAFKA_LISTENERS=PLAINTEXT://0.0.0.0:9092,BROKER://0.0.0.0:9093,CONTROLLER://0.0.0.0:9094 \
+    KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT \
+    KAFKA_INTER_BROKER_LISTENER_NAME=BROKER KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER \
+    KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9094 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 \
+    KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS=1 KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=1 KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=1 \
+    KAFKA_LOG_FLUSH_INTERVAL_MESSAGES=9223372036854775807 KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS=0 \
+    sh -c 'until [ -f /tmp/start.sh ]; do sleep 0.1; done; exec /tmp/start.sh'
+  printf '%s\n' '#!/bin/bash' 'export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092,BROKER://box:9093' \
+    'exec /etc/kafka/docker/run' | install -m 777 /dev/stdin "$ROOT/tmp/new.sh"
+  mv "$ROOT/tmp/new.sh" "$ROOT/tmp/start.sh"
+  await_line 'Transitioning from RECOVERY to RUNNING'
+  round_trip -b localhost:9092
+  grep -q '^cluster.id=4L6g3nShT' "$ROOT/tmp/kafka-logs/meta.properties" || fail "CLUSTER_ID was not taken"
+  stop
+  echo "it starts as Testcontainers starts it"
+}
+
+# A controller and a broker apart, which nobody has formatted; the broker with TLS by files of secrets, and JMX.
+as_compose() {
+  local secrets=/etc/kafka/secrets controller controller_log
+  local both=(KAFKA_CONTROLLER_QUORUM_VOTERS=1@box:29093 KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER
+    KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL)
+  inside keytool -genkeypair -keyalg EC -dname CN=localhost -keystore $secrets/keys.p12 -storepass 'a secret' 2> /dev/null
+  echo 'a secret' > "$ROOT$secrets/password"
+  start "${both[@]}" KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=controller KAFKA_LISTENERS=CONTROLLER://:29093 \
+    KAFKA_LOG_DIRS=/tmp/controller "${command[@]}"
+  controller=$NODE controller_log=$LOG
+  start "${both[@]}" KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker KAFKA_LOG_DIRS=/tmp/broker KAFKA_JMX_PORT=9101 \
+    KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://box:19092,SSL://localhost:19093 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 \
+    KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS=0 KAFKA_SSL_KEYSTORE_FILENAME=keys.p12 KAFKA_SSL_KEYSTORE_TYPE=PKCS12 \
+    KAFKA_SSL_KEYSTORE_CREDENTIALS=password KAFKA_SSL_KEY_CREDENTIALS=password "${command[@]}"
+  round_trip -b localhost:19093 -X security.protocol=SSL -X ssl.truststore.location=$secrets/keys.p12 \
+    -X 'ssl.truststore.password=a secret' -X ssl.truststore.type=PKCS12
+  inside nc -z box 9101 || fail "nobody listens at KAFKA_JMX_PORT"
+  stop
+  NODE=$controller LOG=$controller_log stop
+  echo "a controller and a broker with TLS start by variables alone"
+}

@@ -1,0 +1,109 @@
+# Sourced by `try`: roots, and what is done with a node in any of them. A trial sets ROOT, and for commands in it their
+# USER_IDS, VARIABLES and the HOME_OF_MOLDAU.
+
+fail() { echo "$*" >&2; exit 1; }
+
+# What Debian cannot do without, and what our package declares to depend on. Made once.
+bare_debian() {
+  [ ! -d "$SCRATCH/bare" ] || return 0
+  [ ! -e "$SCRATCH/bare.log" ] || return 1
+  local ID= VERSION_CODENAME= depends
+  . /etc/os-release
+  [ "$ID" = debian ] || VERSION_CODENAME=stable
+  depends=$(dpkg-deb --field "$PACKAGES"/*.deb Depends | tr -d ' ')
+  unshare -m mmdebstrap --variant=essential --include="$depends" "$VERSION_CODENAME" "$SCRATCH/bare.new" \
+    > "$SCRATCH/bare.log" 2>&1 && mv "$SCRATCH/bare.new" "$SCRATCH/bare"
+}
+
+# Gives ROOT what an engine or a boot would.
+boot() {
+  local each
+  ip link set lo up
+  hostname box
+  printf '127.0.0.1 localhost box\n' > "$ROOT/etc/hosts"
+  mount -t proc proc "$ROOT/proc"
+  mount -t tmpfs -o mode=755 dev "$ROOT/dev"
+  for each in null zero random urandom; do cp -a "/dev/$each" "$ROOT/dev"; done
+  ln -s /proc/self/fd "$ROOT/dev/fd"
+  install -m 755 "$CLONE/.ci/walk" "$ROOT/tmp/walk"
+}
+
+become() { exec chroot --userspec="$USER_IDS" "$ROOT" /usr/bin/env -i "${VARIABLES[@]}" "$@"; }
+
+inside() { (become "$@"); }
+
+# Starts a command, and leaves its process in NODE and its output in the file LOG.
+spawn() {
+  LOG=$(mktemp -p "$SCRATCH")
+  become "$@" > "$LOG" 2>&1 < /dev/null &
+  NODE=$!
+}
+
+await_line() {
+  for _ in $(seq 900); do
+    ! grep -aq -- "$1" "$LOG" || return 0
+    kill -0 "$NODE" 2> /dev/null || break
+    sleep 0.1
+  done
+  cat "$LOG"
+  fail "the node did not say: $1"
+}
+
+start() {
+  spawn "$@"
+  await_line 'Kafka Server started'
+}
+
+# By TERM, as systemd and engines do it.
+stop() {
+  local code=0
+  kill "$NODE"
+  wait "$NODE" || code=$?
+  [ $code = 143 ] && grep -q 'shut down completed' "$LOG" || { cat "$LOG"; fail "the node did not stop in good order: $code"; }
+  ! grep -a ' ERROR ' "$LOG" || fail "the node has logged errors"
+}
+
+moldau() { inside "$HOME_OF_MOLDAU/moldau" "$@"; }
+
+# The README's commands; then what needs more of a machine than they do: native codecs, a locale, the web server.
+tour() {
+  local codec
+  inside /tmp/walk "$HOME_OF_MOLDAU" 9092
+  for codec in snappy zstd; do
+    echo "Vltava teče $codec" | inside "$HOME_OF_MOLDAU/bin/kafka-console-producer.sh" --bootstrap-server localhost:9092 \
+      --topic packed --compression-codec $codec > /dev/null 2>&1
+  done
+  [ "$(moldau consume packed --from-beginning --exit -f '%v,')" = "Vltava teče snappy,Vltava teče zstd," ] \
+    || fail "packed records did not come back"
+  (exec 3<> /dev/tcp/127.0.0.1/9080 && printf 'GET /metrics HTTP/1.0\r\nHost: localhost:9080\r\n\r\n' >&3 && head -1 <&3) \
+    | grep -q ' 200 ' || fail "/metrics does not answer"
+}
+
+has_the_tours_data() {
+  [ "$(moldau consume clicks --from-beginning --exit -f '%v\n' | sort | xargs)" = "one three two" ] \
+    || fail "the records of the tour are gone"
+}
+
+# A cache that does not fit is passed over in silence, and costs every start a second.
+has_fitting_caches() {
+  inside KAFKA_OPTS=-XX:AOTMode=on "$HOME_OF_MOLDAU/moldau" --version > /dev/null \
+    && compgen -G "$ROOT$HOME_OF_MOLDAU/lib/moldau-tool-*.aot" > /dev/null || fail "the caches for quick starts do not fit"
+}
+
+# Starts the node over the data of an earlier release, and reads their largest log.
+over_earlier_data() { # data folder, command...
+  local folder=$ROOT$1 topic
+  shift
+  [ -n "${EARLIER_DATA:-}" ] || { echo "no EARLIER_DATA: tried over its own only"; return 0; }
+  mv "$folder" "$folder.own"
+  mkdir "$folder"
+  tar -xzf "$EARLIER_DATA" -C "$folder" --strip-components=1
+  chown -R "$USER_IDS" "$folder"
+  topic=$(find "$folder" -name '*.log' -not -path '*/__*' -printf '%s %h\n' | sort -n | sed -n '$s|.*/\(.*\)-[0-9]*$|\1|p')
+  start KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 "$@"
+  [ -n "$(moldau consume "$topic" --from-beginning --exit -f '%o\n')" ] || fail "the earlier topic $topic is empty"
+  stop
+  rm -r "$folder"
+  mv "$folder.own" "$folder"
+  echo "it reads the data of an earlier release"
+}
