@@ -2,7 +2,9 @@
 # Its layers are made here and its configuration is the last stage of the Dockerfile, so both ways give the same.
 
 # A shell, the C and C++ libraries with a UTF-8 locale, and busybox for what health checks call, as in Apache's image.
+# Debian's busybox lacks `nc -z`, the most usual of them.
 BASE_PACKAGES=(base-files bash busybox libc-bin libc6 libgcc-s1 libstdc++6 libtinfo6 netbase zlib1g)
+BASE_PACKAGES+=(netcat-openbsd libbsd0 libmd0)
 
 image() {
   has image apt-get dpkg-deb sha256sum || return 0
@@ -44,6 +46,7 @@ base_root() { # folder of packages, root
     dpkg-deb --field "$each" > "$root/var/lib/dpkg/status.d/$(dpkg-deb --field "$each" Package)"
   done
   rm -rf "$root"/usr/share/{info,locale,man} "$root"/usr/lib/*/gconv "$root"/etc/{profile,bash.bashrc}
+  ln -s nc.openbsd "$root/usr/bin/nc"
   for each in $("$root/usr/bin/busybox" --list); do
     [ -e "$root/usr/bin/$each" ] || ln -s busybox "$root/usr/bin/$each"
   done

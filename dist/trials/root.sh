@@ -11,8 +11,8 @@ bare_debian() {
   . /etc/os-release
   [ "$ID" = debian ] || VERSION_CODENAME=stable
   depends=$(dpkg-deb --field "$PACKAGES"/*.deb Depends | tr -d ' ')
-  unshare -m mmdebstrap --variant=essential --include="$depends" "$VERSION_CODENAME" "$SCRATCH/bare.new" \
-    > "$SCRATCH/bare.log" 2>&1 && mv "$SCRATCH/bare.new" "$SCRATCH/bare"
+  unshare -m mmdebstrap --variant=essential --include="$depends" --dpkgopt=force-unsafe-io --aptopt='Acquire::Languages "none"' \
+    "$VERSION_CODENAME" "$SCRATCH/bare.new" > "$SCRATCH/bare.log" 2>&1 && mv "$SCRATCH/bare.new" "$SCRATCH/bare"
 }
 
 # Gives ROOT what an engine or a boot would.
