@@ -21,7 +21,7 @@
     <fileSet>
       <directory>../cli/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
-      <includes><include>*.jar</include><include>s3/*.jar</include><include>adapter/*.jar</include></includes>
+      <includes><include>**/*.jar</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>

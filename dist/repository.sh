@@ -5,8 +5,8 @@ repository() {
   rm -rf "$repository"
   for pom in pom.xml */pom.xml swap/*/pom.xml; do
     artifact=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>:\1:p' "$pom")
-    # Programs, and what serves our own build and tests.
-    case $artifact in *-cli | *-demo | *-dist | *-schema | *-renamer | *-trials | *-kafka-tests) continue ;; esac
+    # Programs and their parts, and what serves our own build and tests.
+    case $artifact in *-cli | *-s3 | *-plugins | *-demo | *-dist | *-schema | *-renamer | *-trials | *-kafka-tests) continue ;; esac
     folder=$repository/dev/moldau/$artifact/$VERSION
     mkdir -p "$folder"
     cp "$pom" "$folder/$artifact-$VERSION.pom"

@@ -13,6 +13,9 @@
 
   <properties>
     <part.directory>${project.basedir}/../cli/target/dist/lib/s3</part.directory>
+    <!-- It is no library. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

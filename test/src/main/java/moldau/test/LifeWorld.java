@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
 import moldau.base.LogDir;
@@ -73,10 +74,18 @@ final class LifeWorld extends OsWorld {
         return new AtHeldPorts(super.network(), ports);
     }
 
-    /// Jobs that wait when the life ends are left undone: the next life may have their files by then.
     @Override
     public Work work() {
-        Work pool = super.work();
+        return whileAlive(super.work());
+    }
+
+    @Override
+    public Work workApart(String purpose, IntSupplier threadsMax) {
+        return whileAlive(super.workApart(purpose, threadsMax));
+    }
+
+    /// Jobs that wait when the life ends are left undone: the next life may have their files by then.
+    private Work whileAlive(Work pool) {
         return (lane, job, answerOn, done) -> pool.run(lane, () -> {
             if (workers.add(Thread.currentThread())) workers.removeIf(each -> !each.isAlive());
             if (!isOver) job.run();
