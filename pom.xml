@@ -29,6 +29,7 @@
     <module>client</module>
     <module>streams</module>
     <module>streams-test</module>
+    <module>registry</module>
     <module>console</module>
     <module>server</module>
     <module>test</module>
@@ -55,6 +56,11 @@
     <logback.version>1.6.6</logback.version>
     <jackson.version>3.3.0</jackson.version>
     <jetty.version>12.1.10</jetty.version>
+    <avro.version>1.12.2</avro.version>
+    <json-schema.version>2.0.8</json-schema.version>
+    <squareup-wire.version>7.2.2</squareup-wire.version>
+    <protobuf.version>4.36.2</protobuf.version>
+    <msgpack.version>0.9.12</msgpack.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <awssdk.version>2.59.7</awssdk.version>
     <junit.version>6.1.3</junit.version>
@@ -97,6 +103,7 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId><version>${project.version}</version></dependency>
@@ -121,6 +128,42 @@
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version>
+        <exclusions>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>${squareup-wire.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
+          <exclusion><groupId>com.palantir.javapoet</groupId><artifactId>javapoet</artifactId></exclusion>
+          <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet-jvm</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId><version>${protobuf.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId><version>${jackson.version}</version>
+        <exclusions>
+          <exclusion><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId><version>${msgpack.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -47,7 +47,7 @@ find_lib() {
 }
 
 newer_source() {
-  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,console,server,demo,cli,swap/{renamer,kafka-clients,plugins}}/{pom.xml,src/main} \
+  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,registry,console,server,demo,cli,swap/{renamer,kafka-clients,plugins}}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 

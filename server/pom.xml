@@ -17,6 +17,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-state</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -16,6 +16,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.api.BrokerApis;
 import moldau.broker.api.FeatureView;
 import moldau.broker.api.Local;
+import moldau.broker.api.SchemaIds;
 import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.config.BrokerLogSettings;
@@ -76,6 +77,7 @@ final class BrokerSide {
     private final LogOpener opener;
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients = new ClientFigures();
+    private final SchemaIds schemaIds = new SchemaIds();
     private final Admission admission;
 
     /// Null without a remote tier.
@@ -141,9 +143,13 @@ final class BrokerSide {
             each.answer(BrokerApis.table(new BrokerApis.Parts(
                     node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                     needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients, needs.plugins())),
+                    world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds)),
                     admission, needs.quotas());
         }
+    }
+
+    SchemaIds schemaIds() {
+        return schemaIds;
     }
 
     /// For each loop and directory.

@@ -12,6 +12,7 @@ import moldau.base.Network;
 import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.settings.Settings;
+import moldau.broker.api.SchemaIds;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
@@ -343,6 +344,11 @@ public final class Node {
                 new IllegalStateException("no controller was told within log.dir.failure.timeout.ms ("
                         + tellMsMax + ") that " + directory + " failed", why))));
         if (last) broken.complete(why);
+    }
+
+    /// Says who knows the schemas that topics may ask for. Without the role broker nobody asks.
+    public void knowSchemasBy(SchemaIds.Source source) {
+        if (broker != null) broker.schemaIds().answerBy(source);
     }
 
     public NodeSettings settings() {

@@ -19,6 +19,7 @@ import moldau.cli.options.Grammar;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
 import moldau.cli.race.RaceCommand;
+import moldau.cli.schema.SchemaCommand;
 import moldau.cli.server.HistoryCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerRenew;
@@ -50,6 +51,7 @@ final class Commands {
             "topic create describe alter trim delete",
             "produce",
             "consume",
+            "schema ls get add check delete config",
             "groups",
             "group describe members reset delete",
             "stream ls describe topology reset",
@@ -85,8 +87,11 @@ final class Commands {
             moldau topic create NAME  -p partitions, -r replicas, --retention 7d, --compact
             moldau topic describe|alter|trim|delete NAME
 
-            moldau produce TOPIC      each line of the input becomes an event
+            moldau produce TOPIC      each line of the input becomes an event; --encode by the topic's schema
             moldau consume TOPIC      --from-beginning, -o offset, -n count, --exit, --share group
+                                      --decode shows Avro and Protobuf as JSON, --where 'value.total > 100'
+            moldau schema ls          subjects of the schema registry; get|delete|config SUBJECT
+            moldau schema add|check SUBJECT FILE
             moldau groups             all groups
             moldau group describe|members|reset|delete NAME
             moldau txn ls             transactions: --open; describe ID, abort ID
@@ -149,6 +154,7 @@ final class Commands {
             case "topic" -> Topic.run(terminal, rest);
             case "produce" -> Produce.run(terminal, rest);
             case "consume" -> Consume.run(terminal, rest);
+            case "schema" -> SchemaCommand.run(terminal, rest);
             case "groups" -> GroupList.run(terminal, rest);
             case "group" -> Group.run(terminal, rest);
             case "stream" -> StreamCommand.run(terminal, rest);

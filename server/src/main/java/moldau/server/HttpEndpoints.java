@@ -10,6 +10,7 @@ import javax.net.ssl.SSLEngine;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.console.Console;
@@ -18,6 +19,7 @@ import moldau.console.api.Cluster;
 import moldau.console.api.GroupLag;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
+import moldau.console.api.RegistryRoutes;
 import moldau.console.api.Sessions;
 import moldau.console.http.HttpListener;
 import moldau.console.http.Routes;
@@ -25,14 +27,16 @@ import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a node in this process answers over HTTP: the console, metrics and health; without the role broker
-/// no console. A node without all that is a whole node: what keeps it from starting is told and does no more
+/// What a node in this process answers over HTTP: the console, the schema registry, metrics and health; without
+/// the role broker only the last two. A node without all that is a whole node: what keeps it from starting is told and does no more
 /// harm.
 final class HttpEndpoints implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 
     private static final String HTTP = BrokerSettings.MOLDAU_HTTP_LISTENERS.key();
     private static final String METRICS = BrokerSettings.MOLDAU_METRICS_LISTENERS.key();
+    private static final String REGISTRY = BrokerSettings.MOLDAU_REGISTRY_LISTENERS.key();
+    private static final int REGISTRY_PORT = 8081;
 
     private final String address;
     private final List<AutoCloseable> parts;
@@ -48,6 +52,7 @@ final class HttpEndpoints implements AutoCloseable {
         Settings settings = node.settings();
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) address(METRICS, others, false);
+        checkRegistry(node);
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (wanted.isEmpty()) return;
         URI address = address(HTTP, wanted, true);
@@ -66,6 +71,24 @@ final class HttpEndpoints implements AutoCloseable {
                         + " listener where users log in, the console asks nobody who they are");
     }
 
+    /// A listener of the registry's own asks nobody who they are: it lets in no more than one for clients does.
+    private static void checkRegistry(NodeSettings node) {
+        try {
+            NodeRegistry.foreign(node);
+        } catch (IllegalArgumentException e) {
+            throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS,
+                    BrokerSettings.MOLDAU_CONSOLE_REGISTRY_URL.key() + ": " + e.getMessage());
+        }
+        String wanted = node.settings().get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
+        if (wanted.isEmpty() || !node.isBroker()) return;
+        URI address = address(REGISTRY, wanted, false);
+        Listener open = new NodeClients(node).open();
+        if (open != null && (isHere(address) || !isHere(open.at().host()))) return;
+        throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, REGISTRY + "=" + wanted + " would let in"
+                + " without a log-in those whom no listener for clients lets in so")
+                .remedy("at the console's address only", REGISTRY + "=");
+    }
+
     private static EndpointRefused open(String wanted, String host, String why) {
         return new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, HTTP + "=" + wanted + " " + why)
                 .remedy("only this machine", HTTP + "=http://127.0.0.1:9080")
@@ -76,8 +99,11 @@ final class HttpEndpoints implements AutoCloseable {
 
     /// Whether only this machine reaches it.
     private static boolean isHere(URI address) {
-        String host = address.getHost();
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
+        return isHere(address.getHost());
+    }
+
+    private static boolean isHere(String host) {
+        return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]") || host.equals("::1");
     }
 
     private static boolean isEncrypted(URI address) {
@@ -99,7 +125,7 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
-    static HttpEndpoints start(Node node, NodeWatch watch) {
+    static HttpEndpoints start(Node node, NodeWatch watch, NodeRegistry registry) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
@@ -116,7 +142,8 @@ final class HttpEndpoints implements AutoCloseable {
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
                 if (isBroker && (clients.guarded() != null || clients.open() != null)) {
-                    Console console = console(node, clients, address, mayMove, monitoring, watch.memory(), parts);
+                    Console console = console(node, registry, clients, address, mayMove, monitoring, watch.memory(),
+                            parts);
                     parts.addFirst(console);
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
@@ -136,27 +163,48 @@ final class HttpEndpoints implements AutoCloseable {
                 LOG.error("Metrics and health are not served: {}", e.getMessage());
             }
         }
+        String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
+        if (isBroker && !forSchemas.isEmpty()) {
+            listenForSchemas(address(REGISTRY, forSchemas, false), new Cluster(() -> clients.ofAnybody(node), null),
+                    registry, parts);
+        }
         return new HttpEndpoints(pages, parts);
     }
 
-    private static Console console(Node node, NodeClients clients, URI address, boolean mayMove,
+    private static void listenForSchemas(URI address, Cluster anybody, NodeRegistry registry,
+            List<AutoCloseable> parts) {
+        parts.add(anybody);
+        try {
+            HttpListener listener = HttpListener.start(address.getHost(),
+                    address.getPort() < 0 ? REGISTRY_PORT : address.getPort(), false,
+                    new RegistryRoutes(_ -> registry.as(anybody)).answerAlone());
+            parts.addFirst(listener);
+            LOG.info("The schema registry is at {}", listener.address());
+        } catch (IOException e) {
+            LOG.error("The schema registry has no listener of its own: {}", e.getMessage());
+        }
+    }
+
+    private static Console console(Node node, NodeRegistry registry, NodeClients clients, URI address, boolean mayMove,
             MonitoringRoutes monitoring, NodeMemory memory, List<AutoCloseable> parts) throws IOException {
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
-        Function<Cluster, Routes> apis = cluster -> Apis.of(cluster, Version.text(), List.of(), pulse, memory);
+        Function<Cluster, Routes> apis = cluster -> Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse,
+                memory);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
         boolean asks = clients.open() == null || !isHere(address);
         Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;
         var place = new HttpListener.Place(address.getHost(), port(address), mayMove, tls);
         if (asks) {
             var sessions = new Sessions((user, password) -> clients.ofUser(node, user, password), apis);
-            Routes routes = new Routes();
+            Routes routes = new RegistryRoutes(call -> registry.as(sessions.caller(call))).answerOn(new Routes());
             if (isHere(address)) monitoring.answerOn(routes);
             else monitoring.answerHealth(routes);
             return Console.start(place, sessions.answerOn(routes), sessions);
         }
         var cluster = new Cluster(() -> clients.ofAnybody(node), null);
         parts.add(cluster);
-        return Console.start(place, monitoring.answerOn(apis.apply(cluster)), null);
+        Routes routes = new RegistryRoutes(_ -> registry.as(cluster)).answerOn(apis.apply(cluster));
+        return Console.start(place, monitoring.answerOn(routes), null);
     }
 
     private static HttpListener listen(URI address, boolean mayMove, Routes routes) throws IOException {

@@ -33,6 +33,7 @@ public final class Server implements AutoCloseable {
     private final OsWorld world;
     private final Node node;
     private final PluginFolder folder;
+    private final NodeRegistry registry;
     /// Null until they are opened.
     private HttpEndpoints endpoints;
     private NodeWatch watch;
@@ -42,6 +43,8 @@ public final class Server implements AutoCloseable {
         this.world = world;
         this.folder = folder;
         this.node = node;
+        this.registry = new NodeRegistry(node);
+        node.knowSchemasBy(registry);
     }
 
     /// Starts a server and waits until clients can use it.
@@ -122,7 +125,7 @@ public final class Server implements AutoCloseable {
     private synchronized void openEndpoints() {
         if (endpoints != null || isClosed) return;
         watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofNode(node)).start();
-        endpoints = HttpEndpoints.start(node, watch);
+        endpoints = HttpEndpoints.start(node, watch, registry);
     }
 
     public Node node() {
@@ -157,6 +160,7 @@ public final class Server implements AutoCloseable {
         try {
             if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();
+            registry.close();
             node.stop();
         } finally {
             world.close();

@@ -45,12 +45,14 @@ class ArchitectureTest {
             entry("broker", Set.of("base", "wire", "log", "replication", "state")),
             entry("client", Set.of("base", "wire")),
             entry("streams", Set.of("base", "wire", "client")),
-            entry("console", Set.of("base", "wire", "client")),
-            entry("server", Set.of("base", "wire", "replication", "state", "broker", "client", "console")),
+            entry("registry", Set.of("base", "wire", "client")),
+            entry("console", Set.of("base", "wire", "client", "registry")),
+            entry("server", Set.of("base", "wire", "replication", "state", "broker", "client", "registry",
+                    "console")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("demo", Set.of("base", "wire", "client", "streams", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
-                    "console", "server", "demo", "broker"))));
+                    "registry", "console", "server", "demo", "broker"))));
 
     @TestFactory
     Stream<DynamicTest> aModuleSeesOnlyWhatIsBelowIt() {
@@ -71,7 +73,7 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> packagesMakeNoCircles() {
-        return Stream.of("broker", "cli", "client", "console", "server", "streams").map(module ->
+        return Stream.of("broker", "cli", "client", "console", "registry", "server", "streams").map(module ->
                 DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
                         .should().beFreeOfCycles().check(MOLDAU)));
     }
@@ -153,7 +155,7 @@ class ArchitectureTest {
                         "moldau.base.os..", "moldau.base.sim..", "moldau.s3..", "moldau.client..", "moldau.cli..",
                                 "moldau.streams..",
                         "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
-                                "moldau.schema..", "moldau.test..")));
+                                "moldau.registry..", "moldau.schema..", "moldau.test..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {

@@ -12,6 +12,7 @@ import moldau.log.Origin;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
+import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 
@@ -25,15 +26,21 @@ final class Appends {
     private final Validation validation = new Validation();
     private final Refused refused;
     private final Participation participation;
+    private final SchemaGate schemas;
 
-    Appends(Shard shard, Participation participation) {
+    Appends(Shard shard, Participation participation, SchemaIds schemaIds) {
         this.shard = shard;
         this.participation = participation;
+        this.schemas = new SchemaGate(shard, schemaIds);
         this.refused = new Refused(shard.clock());
     }
 
     /// @param records borrowed until [Shard#writeGathered]
     void append(Producing.Part part, TopicImage topic, ByteBuffer records) {
+        append(part, topic, records, false);
+    }
+
+    private void append(Producing.Part part, TopicImage topic, ByteBuffer records, boolean hasSchemas) {
         Partition partition = shard.partition(topic.id(), part.index());
         if (partition == null || !partition.isLeader()) {
             part.refuse(partition == null ? LeaderCheck.absent(shard, topic, part.index())
@@ -46,8 +53,23 @@ final class Appends {
             return;
         }
         part.startOffset(partition.log().earliestOffset());
-        if (Batch.beginsTransactional(records)) participate(part, partition, records);
-        else admitted(part, partition, records);
+        if (!hasSchemas && schemas.guards(partition)) {
+            schemas.admit(part, partition, records, admitted -> append(part, topic, admitted, true));
+        } else if (Batch.beginsTransactional(records)) {
+            participate(part, partition, records);
+        } else if (topic.name().equals(ConditionalBatch.TOPIC) && !endsAsExpected(partition, records)) {
+            part.refuse(ConditionalBatch.NOT_THERE, "another batch came first");
+        } else {
+            admitted(part, partition, records);
+        }
+    }
+
+    private boolean endsAsExpected(Partition partition, ByteBuffer records) {
+        long expected = ConditionalBatch.take(records);
+        if (expected == ConditionalBatch.ANYWHERE) return true;
+        // What is gathered does not count to the end yet.
+        shard.writeGathered();
+        return partition.isLeader() && partition.log().endOffset() == expected;
     }
 
     /// Whether the partition takes part in the producer's transaction its coordinator may have to say; the

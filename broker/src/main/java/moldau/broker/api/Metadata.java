@@ -147,7 +147,7 @@ public final class Metadata implements Handler {
     private record View(ClusterImage image, String listener, int version, boolean operations) {
         MetadataResponse.Topic absent(short error, String name, Uuid id) {
             return new MetadataResponse.Topic(error, name, id, name != null && CoordinatorTopics.has(name),
-                    List.of(), AuthorizedOperations.OMITTED);
+                    List.of(), operations && name != null ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED);
         }
 
         MetadataResponse.Topic topic(TopicImage topic) {

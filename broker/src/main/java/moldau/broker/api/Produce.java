@@ -25,11 +25,13 @@ public final class Produce implements Handler {
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
-    Produce(Shards shards, ProduceAnswers answers, Participation[] participations) {
+    Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds) {
         this.shards = shards;
         this.answers = answers;
         this.appends = new Appends[shards.count()];
-        for (int i = 0; i < appends.length; i++) appends[i] = new Appends(shards.at(i), participations[i]);
+        for (int i = 0; i < appends.length; i++) {
+            appends[i] = new Appends(shards.at(i), participations[i], schemaIds);
+        }
     }
 
     @Override

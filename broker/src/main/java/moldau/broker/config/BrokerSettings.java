@@ -5,6 +5,7 @@ import static moldau.base.settings.Setting.ofClass;
 import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
 import static moldau.base.settings.Setting.ofLong;
+import static moldau.base.settings.Setting.ofPassword;
 import static moldau.base.settings.Setting.ofString;
 import static moldau.base.settings.Setting.ofUnsetList;
 
@@ -231,6 +232,13 @@ public final class BrokerSettings {
             TABLE.add(ofString("moldau.metrics.listeners", "").internal()
                     .note("Where metrics and health answer besides, to other machines too: http://0.0.0.0:9404. "
                             + "Whoever reaches it reads names of topics and groups, and changes nothing."));
+    public static final Setting<String> MOLDAU_REGISTRY_LISTENERS =
+            TABLE.add(ofString("moldau.registry.listeners", "").internal()
+                    .note("Where the schema registry answers besides, to other machines too: http://0.0.0.0:8081. "
+                            + "Whoever reaches it may do what a client without a log-in may."));
+    public static final Setting<Secret> MOLDAU_CONSOLE_REGISTRY_URL =
+            TABLE.add(ofPassword("moldau.console.registry.url").internal()
+                    .note("Another schema registry, by which the console reads records instead of by the cluster's."));
     public static final Setting<Integer> MOLDAU_LOOPS =
             TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
                     .note("Event loops that serve connections and partitions."));

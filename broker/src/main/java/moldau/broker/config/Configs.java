@@ -2,6 +2,7 @@ package moldau.broker.config;
 
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
@@ -11,6 +12,7 @@ import moldau.state.cluster.Sorted;
 import moldau.wire.batch.Codec;
 import moldau.wire.batch.Compression;
 import moldau.wire.batch.Rules;
+import moldau.wire.batch.SchemaMark;
 
 /// All configs in effect under one image, each worked out once. One per loop: topics without own
 /// configs share one [TopicTuning].
@@ -84,6 +86,8 @@ public final class Configs implements TopicTuning.Source {
                 .withTimestampMs(
                         topic.get(TopicSettings.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
                         topic.get(TopicSettings.MESSAGE_TIMESTAMP_AFTER_MAX_MS))
+                .withSchemaRequired(topic.get(TopicSettings.MOLDAU_SCHEMA_REQUIRED).stream()
+                        .map(each -> SchemaMark.valueOf(each.toUpperCase(Locale.ROOT))).toList())
                 .withBatchBytesMax(topic.get(TopicSettings.MAX_MESSAGE_BYTES))
                 .withRecordBytesMax(topic.get(TopicSettings.MAX_DECOMPRESSED_MESSAGE_BYTES));
         return switch (topic.get(TopicSettings.COMPRESSION_TYPE)) {

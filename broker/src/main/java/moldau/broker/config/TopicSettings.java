@@ -153,5 +153,10 @@ public final class TopicSettings {
             TABLE.add(ofBoolean("moldau.remote.compact", false).internal()
                     .note("Whether the topic may be both compacted and tiered."));
 
+    /// Ours: see `moldau.broker.api.SchemaGate`.
+    public static final Setting<List<String>> MOLDAU_SCHEMA_REQUIRED =
+            TABLE.add(ofList("moldau.schema.required").items("key", "value").internal()
+                    .note("What of a record must name a schema that the registry has: key, value, or both."));
+
     private TopicSettings() {}
 }

@@ -17,6 +17,7 @@ import moldau.cli.terminal.Spelling;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -72,6 +73,8 @@ public final class Session {
                 return work.run(cluster);
             } catch (Refused refused) {
                 throw explained(cluster, refused, topic);
+            } catch (RegistryError error) {
+                throw RegistryOption.explained(error);
             }
         } catch (Unreachable e) {
             throw unreachable(e);

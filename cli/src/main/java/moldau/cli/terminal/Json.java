@@ -65,6 +65,13 @@ public final class Json {
         return this;
     }
 
+    /// @param json one value, written already
+    public Json putJson(String name, String json) {
+        name(name).comma();
+        text.append(json);
+        return this;
+    }
+
     public Json put(String name, boolean value) {
         name(name).comma();
         text.append(value);

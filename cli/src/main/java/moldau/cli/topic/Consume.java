@@ -22,6 +22,7 @@ import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 
 /// `moldau consume TOPIC...`: prints events, from an offset on or as a member of a group.
@@ -33,9 +34,9 @@ public final class Consume {
     private Consume() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar("moldau consume TOPIC..."
+        Arguments given = Session.read(terminal, Decoding.addTo(Session.grammar("moldau consume TOPIC..."
                 + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition]"
-                + " [-g group | --share group] [-f format | -o json]")
+                + " [-g group | --share group] [-f format | -o json] [--decode] [--where condition]")
                 .flag("--from-beginning", "from the first record on")
                 .flag("--latest", "what comes from now on; this is the default")
                 .value("-o,--offset,--output", "offset|json",
@@ -47,7 +48,7 @@ public final class Consume {
                 .value("-g,--group", "group", "as a member of this group, from where it stopped")
                 .value("--share", "group", "as a worker of this share group: each record goes to one of them")
                 .value("-f,--format", "format", "such as '%t %p %o %k %v\\n'")
-                .flag("--committed", "leave out what transactions did not commit"), words);
+                .flag("--committed", "leave out what transactions did not commit")), words);
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
@@ -78,6 +79,7 @@ public final class Consume {
         given.exclude("--from-beginning", "--latest");
         given.exclude("--exit", "--follow");
         given.exclude("--group", "--partition");
+        Decoding.check(given);
         if (starts(given) > 1) throw given.grammar().misused("there is more than one start");
         if (given.has("--format") && given.all("--output").contains("json")) {
             throw given.grammar().misused("-f and -o json exclude each other");
@@ -97,7 +99,7 @@ public final class Consume {
         Span span = isEarliest ? Span.BEGINNING : span(given);
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
-        Printer printer = printer(terminal.out(), given);
+        Printer printer = printer(terminal.out(), given, new Decoding(terminal, given, cluster));
         if (given.has("--share")) {
             ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING), printer::print);
             return Exit.OK;
@@ -248,8 +250,7 @@ public final class Consume {
                 if (each.offset() < from.getOrDefault(at, 0L)) continue;
                 boolean isWanted = to == null || each.offset() < to.getOrDefault(at, 0L);
                 if (isWanted && left > 0) {
-                    printer.print(each);
-                    left--;
+                    if (print(consumer, each, records)) left--;
                 } else {
                     unprinted.putIfAbsent(at, each.offset());
                 }
@@ -258,29 +259,55 @@ public final class Consume {
             consumer.pause(unprinted.keySet());
             terminal.out().flush();
         }
+
+        /// A group commits its positions as it leaves: where the registry fails, they go back to what is not printed.
+        private boolean print(Consumer consumer, Received record, List<Received> polled) {
+            try {
+                return printer.print(record);
+            } catch (RegistryError e) {
+                for (Received each : polled.subList(polled.indexOf(record), polled.size()).reversed()) {
+                    consumer.seek(new TopicPartition(each.topic(), each.partition()), each.offset());
+                }
+                throw e;
+            }
+        }
     }
 
     private interface Printer {
-        void print(Received record);
+        /// @return false if it is not wanted
+        boolean print(Received record);
     }
 
-    private static Printer printer(PrintStream out, Arguments given) {
+    private static Printer printer(PrintStream out, Arguments given, Decoding decoding) {
+        java.util.function.Consumer<Decoding.Printed> layout = layout(out, given);
+        return record -> {
+            Decoding.Printed printed = decoding.apply(record);
+            if (printed != null) layout.accept(printed);
+            return printed != null;
+        };
+    }
+
+    private static java.util.function.Consumer<Decoding.Printed> layout(PrintStream out, Arguments given) {
         if (given.has("--format")) {
             Format format = Format.parse(given.get("--format", ""), given.grammar());
-            return record -> format.print(out, record);
+            return printed -> format.print(out, printed.record());
         }
-        if (given.all("--output").contains("json")) return record -> out.println(json(record));
-        return record -> {
-            if (record.value() != null) out.write(record.value(), 0, record.value().length);
+        if (given.all("--output").contains("json")) return printed -> out.println(json(printed));
+        return printed -> {
+            byte[] value = printed.record().value();
+            if (value != null) out.write(value, 0, value.length);
             out.println();
         };
     }
 
-    private static Json json(Received record) {
+    private static Json json(Decoding.Printed printed) {
+        Received record = printed.record();
         Json json = new Json().begin().put("topic", record.topic()).put("partition", record.partition())
                 .put("offset", record.offset()).put("timestamp", record.timestampMs());
-        JsonEvents.put(json, "key", record.key());
-        JsonEvents.put(json, "value", record.value());
+        if (printed.isKeyJson()) json.putJson("key", Format.text(record.key()));
+        else JsonEvents.put(json, "key", record.key());
+        if (printed.isValueJson()) json.putJson("value", Format.text(record.value()));
+        else JsonEvents.put(json, "value", record.value());
         if (!record.headers().isEmpty()) {
             json.beginList("headers");
             for (Header each : record.headers()) {

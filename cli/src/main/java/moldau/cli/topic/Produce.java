@@ -35,9 +35,9 @@ public final class Produce {
     private Produce() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar(
+        Arguments given = Session.read(terminal, Encodings.addTo(Session.grammar(
                 "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n']"
-                        + " [-D delimiter | --whole | --json] [file...]")
+                        + " [-D delimiter | --whole | --json] [--encode] [file...]")
                 .value("-k,--key", "key", "the key of every event")
                 .value("-H,--header", "name=value", "a header of every event")
                 .value("-p,--partition", "number", "the partition; by default the key decides")
@@ -47,7 +47,7 @@ public final class Produce {
                 .flag("--json", "each line is JSON, as consume -o json writes it")
                 .flag("-Z,--tombstone", "an empty line is a null value")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "how batches are packed")
-                .choice("--acks", "all|-1|1|0", "who has to have it, all by default"), words);
+                .choice("--acks", "all|-1|1|0", "who has to have it, all by default")), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("needs a topic");
         String topic = given.words().getFirst();
@@ -65,12 +65,13 @@ public final class Produce {
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
         long bytes = bytes(files);
+        Encodings encodings = Encodings.of(terminal, given, cluster, topic);
         Map<String, String> settings = settings(given);
         cluster.prefer("batch.size", BATCH_BYTES);
         cluster.awaitTopic(topic);
         try (Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
-            var pump = new Pump(producer, events, parting);
+            var pump = new Pump(producer, events, encodings, parting);
             if (files.isEmpty()) {
                 pump.send(terminal.in(), null);
             } else {
@@ -107,14 +108,16 @@ public final class Produce {
     private static final class Pump {
         private final Producer producer;
         private final Events events;
+        private final Encodings encodings;
         private final Parting parting;
         private final Deliveries deliveries = new Deliveries();
         /// Of all inputs.
         private long count;
 
-        Pump(Producer producer, Events events, Parting parting) {
+        Pump(Producer producer, Events events, Encodings encodings, Parting parting) {
             this.producer = producer;
             this.events = events;
+            this.encodings = encodings;
             this.parting = parting;
         }
 
@@ -141,7 +144,7 @@ public final class Produce {
                 for (byte[] line; (line = lines.next()) != null; number++) {
                     if (number == 1 && !parting.isWhole()) line = withoutMark(line);
                     if (events.isOne(line)) {
-                        deliveries.watch(producer.send(events.of(line, number)));
+                        deliveries.watch(producer.send(encodings.apply(events.of(line, number), number)));
                         count++;
                     }
                     if (lines.mayWait()) producer.flush();

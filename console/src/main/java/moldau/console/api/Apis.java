@@ -17,6 +17,7 @@ public final class Apis {
         new HistoryApi(views, memory).answerOn(routes);
         new TopicApi(cluster, views).answerOn(routes);
         new RecordApi(cluster).answerOn(routes);
+        new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes);
         return routes;

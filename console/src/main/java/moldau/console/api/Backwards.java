@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
@@ -42,7 +41,7 @@ final class Backwards {
     }
 
     private final Cluster cluster;
-    private final Predicate<Received> wanted;
+    private final RecordSearch search;
     private final RecordPage page;
     private final Map<TopicPartition, Long> reached;
     private final Map<TopicPartition, RecordPage.Rank> oldest = new HashMap<>();
@@ -50,9 +49,9 @@ final class Backwards {
     private long recordBytes = 1;
 
     /// @param before offsets behind the newest records that are wanted
-    Backwards(Cluster cluster, Map<TopicPartition, Long> before, int count, Predicate<Received> wanted) {
+    Backwards(Cluster cluster, Map<TopicPartition, Long> before, int count, RecordSearch search) {
         this.cluster = cluster;
-        this.wanted = wanted;
+        this.search = search;
         this.page = new RecordPage(count);
         this.reached = new TreeMap<>(before);
     }
@@ -121,7 +120,7 @@ final class Backwards {
         var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition);
         if (stretch.records++ == 0) stretch.first = rank;
         recordBytes = Math.max(1, (7 * recordBytes + Shown.size(record)) / 8);
-        if (wanted.test(record)) page.offer(rank, () -> Shown.json(record));
+        if (search.wants(record)) page.offer(rank, () -> search.shown(record));
     }
 
     private void complete(TopicPartition partition, Stretch stretch) {

@@ -11,6 +11,11 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.console.http.Answerer;
 import moldau.console.http.Refusal;
+import moldau.registry.rest.LocalRegistry;
+import moldau.registry.rest.Registry;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaStore;
 import moldau.wire.Errors;
 
 /// The cluster as any client sees it. Connects with the first question, so that a console nobody
@@ -22,6 +27,8 @@ public final class Cluster implements AutoCloseable {
 
     private final Supplier<Map<String, String>> connection;
     private final String user;
+    private Supplier<Registry> registry = () -> new LocalRegistry(new SchemaStore(this::admin));
+    private RegistryClient schemas;
     private Admin admin;
     private Producer producer;
     private boolean isClosed;
@@ -59,6 +66,17 @@ public final class Cluster implements AutoCloseable {
     /// @throws Refused if not
     public void knock() {
         admin().describeCluster();
+    }
+
+    /// Has records read and written by this registry, and not by one of its own on the cluster's topic.
+    public synchronized Cluster withRegistry(Supplier<Registry> other) {
+        registry = other;
+        return this;
+    }
+
+    synchronized RegistryClient schemas() {
+        if (schemas == null) schemas = new RegistryClient(registry.get());
+        return schemas;
     }
 
     public synchronized Admin admin() {
@@ -101,6 +119,9 @@ public final class Cluster implements AutoCloseable {
                 throw new Refusal(status(e), e.words());
             } catch (Unreachable e) {
                 throw new Refusal(503, e.getMessage());
+            } catch (RegistryError e) {
+                // That another registry wants a password does not end the session here.
+                throw new Refusal(e.status() == 401 ? 403 : e.status() >= 500 ? 503 : e.status(), e.getMessage());
             }
         };
     }

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
@@ -22,6 +21,7 @@ import moldau.console.http.Call;
 import moldau.console.http.Events;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
+import moldau.registry.record.RecordEncoder;
 import moldau.wire.batch.Header;
 
 /// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
@@ -54,10 +54,10 @@ final class RecordApi {
     }
 
     private void read(Call call) throws IOException {
-        Predicate<Received> wanted = Where.of(call.query("where", ""));
+        var search = new RecordSearch(cluster, call.query("where", ""));
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
         try (var _ = ReadBudget.SEARCHES.enter()) {
-            tell(call, new Backwards(cluster, before(call), count, wanted).read());
+            tell(call, new Backwards(cluster, before(call), count, search).read());
         }
     }
 
@@ -113,7 +113,7 @@ final class RecordApi {
 
     /// New records as they come, about once a second, until the page is closed.
     private void follow(Call call) throws IOException {
-        Predicate<Received> wanted = Where.of(call.query("where", ""));
+        var search = new RecordSearch(cluster, call.query("where", ""));
         List<TopicPartition> partitions = partitions(call);
         try (var _ = ReadBudget.FOLLOWERS.enter(); Consumer consumer = cluster.consumer()) {
             consumer.assign(partitions);
@@ -129,8 +129,8 @@ final class RecordApi {
                 for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
                     for (Received each : consumer.poll(Duration.ofNanos(left))) {
                         came++;
-                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX || !wanted.test(each)) continue;
-                        records.add(Shown.json(each));
+                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX || !search.wants(each)) continue;
+                        records.add(search.shown(each));
                         size += records.getLast().length();
                     }
                 }
@@ -192,7 +192,7 @@ final class RecordApi {
                 headers.add(Header.of(name, bytes(value))));
         int partition = (int) given.number("partition", Event.ANY);
         var event = new Event(call.part("topic"), partition, Event.NOW,
-                bytes(given.text("key", null)), bytes(given.text("value", null)), headers);
+                encoded(given, "key"), encoded(given, "value"), headers);
         Sent sent = await(event);
         call.json(json -> {
             json.writeStartObject();
@@ -200,6 +200,18 @@ final class RecordApi {
             json.writeStringProperty("offset", Long.toString(sent.offset()));
             json.writeEndObject();
         });
+    }
+
+    /// The key or the value, by the subject in `keySchema` or `valueSchema` if there is one.
+    private byte[] encoded(Given given, String part) {
+        String text = given.text(part, null);
+        String schema = given.text(part + "Schema", "");
+        if (text == null || schema.isEmpty()) return bytes(text);
+        try {
+            return RecordEncoder.of(cluster.schemas(), schema, null).encode(text);
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(400, "The " + part + " does not fit " + schema + ": " + e.getMessage());
+        }
     }
 
     private static byte[] bytes(String text) {

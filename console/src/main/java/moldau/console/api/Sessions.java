@@ -3,9 +3,13 @@ package moldau.console.api;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -20,7 +24,7 @@ import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
 
 /// Who looks at a console that lets in only who has a password. Brokers say whether it is right; whoever logged
-/// in asks everything by their own name, and is found again by a cookie.
+/// in asks everything by their own name, and is found again by a cookie. Programs send their password each time.
 ///
 /// ```text
 ///   POST /api/login    {"user": "bob", "password": "..."}
@@ -43,11 +47,16 @@ public final class Sessions implements AutoCloseable {
     private static final int LOGINS_AT_ONCE = 4;
     private static final long WRONG_MS = 500;
 
+    /// A password that a program keeps sending is shown to a broker again after this.
+    private static final long TRUST_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final String BASIC = "Basic ";
+
     private static final class Session {
         final Cluster cluster;
         final Routes routes;
         final long bornNanos = System.nanoTime();
         long usedNanos = bornNanos;
+        volatile long provenNanos = bornNanos;
 
         Session(Cluster cluster, Routes routes) {
             this.cluster = cluster;
@@ -61,6 +70,8 @@ public final class Sessions implements AutoCloseable {
 
     private final Entry entry;
     private final Function<Cluster, Routes> apis;
+    /// Makes a key of a password that nobody can make who guesses it.
+    private final String salt = HttpListener.random();
     private final Semaphore places = new Semaphore(LOGINS_AT_ONCE);
     private final Map<String, Session> sessions = new HashMap<>();
 
@@ -101,7 +112,10 @@ public final class Sessions implements AutoCloseable {
 
     /// @return null if there is none
     private Session find(Call call) {
-        String key = call.cookie(cookie(call));
+        return find(call.cookie(cookie(call)));
+    }
+
+    private Session find(String key) {
         if (key == null) return null;
         synchronized (sessions) {
             Session session = sessions.get(key);
@@ -112,21 +126,58 @@ public final class Sessions implements AutoCloseable {
         }
     }
 
-    private void login(Call call) throws IOException, InterruptedException {
-        Given given = Given.of(call.body());
-        String user = given.text("user");
-        String password = given.text("password");
-        if (!places.tryAcquire(10, TimeUnit.SECONDS)) throw new Refusal(503, "too many log in just now: try again");
-        Cluster cluster;
+    /// The cluster as whoever asks: a program by the Basic authentication of HTTP, or a browser by its cookie.
+    ///
+    /// @throws Refusal with 401 if it is nobody
+    public Cluster caller(Call call) throws InterruptedException {
+        String header = call.header("Authorization");
+        Session session = header == null ? find(call) : ofProgram(header);
+        if (session == null) throw new Refusal(401, "a user and the right password are needed");
+        return session.cluster;
+    }
+
+    /// @return null if the password is not right
+    private Session ofProgram(String header) throws InterruptedException {
+        if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) return null;
+        String[] both = new String(Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),
+                StandardCharsets.UTF_8).split(":", 2);
+        if (both.length < 2 || both[0].isEmpty() || both[1].isEmpty()) return null;
+        String key = digest(salt + header);
+        Session known = find(key);
+        if (known != null && System.nanoTime() - known.provenNanos < TRUST_NANOS) return known;
+        Cluster cluster = admit(both[0], both[1]);
+        if (cluster == null) return null;
+        Session session = begin(key, new Session(cluster, apis.apply(cluster)));
+        session.provenNanos = System.nanoTime();
+        return session;
+    }
+
+    private static String digest(String text) {
         try {
-            cluster = enter(user, password);
-            if (cluster == null) {
-                TimeUnit.MILLISECONDS.sleep(WRONG_MS);
-                throw new Refusal(403, "The user or the password is not right");
-            }
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
+                    .digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /// As [#enter], at a pace at which guessing does not pay.
+    private Cluster admit(String user, String password) throws InterruptedException {
+        if (!places.tryAcquire(10, TimeUnit.SECONDS)) throw new Refusal(503, "too many log in just now: try again");
+        try {
+            Cluster cluster = enter(user, password);
+            if (cluster == null) TimeUnit.MILLISECONDS.sleep(WRONG_MS);
+            return cluster;
         } finally {
             places.release();
         }
+    }
+
+    private void login(Call call) throws IOException, InterruptedException {
+        Given given = Given.of(call.body());
+        String user = given.text("user");
+        Cluster cluster = admit(user, given.text("password"));
+        if (cluster == null) throw new Refusal(403, "The user or the password is not right");
         end(call);
         String key = HttpListener.random();
         begin(key, new Session(cluster, apis.apply(cluster)));
@@ -156,12 +207,14 @@ public final class Sessions implements AutoCloseable {
         return null;
     }
 
-    private void begin(String key, Session session) {
+    /// @return the session that has this key: an earlier one stays, since requests may be using it
+    private Session begin(String key, Session session) {
         var over = new ArrayList<Session>();
+        Session earlier;
         synchronized (sessions) {
             long now = System.nanoTime();
             sessions.values().removeIf(each -> each.isOver(now) && over.add(each));
-            if (sessions.size() >= SESSIONS_MAX) {
+            if (sessions.size() >= SESSIONS_MAX && !sessions.containsKey(key)) {
                 String quietest = null;
                 for (var each : sessions.entrySet()) {
                     boolean isQuieter = quietest == null
@@ -170,10 +223,13 @@ public final class Sessions implements AutoCloseable {
                 }
                 over.add(sessions.remove(quietest));
             }
-            sessions.put(key, session);
+            earlier = sessions.putIfAbsent(key, session);
         }
+        if (earlier != null) over.add(session);
         for (Session each : over) each.cluster.close();
+        if (earlier != null) return earlier;
         Thread.ofVirtual().name("session").start(() -> outlive(key, session));
+        return session;
     }
 
     /// Who closes the browser never says goodbye.

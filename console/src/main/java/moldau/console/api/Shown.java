@@ -6,13 +6,15 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import moldau.client.Received;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.Decoded;
+import moldau.registry.record.RecordDecoder;
 import moldau.wire.batch.Header;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// How a record is shown: its bytes as text where they are text, else in hexadecimal.
+/// How a record is shown: decoded where it can be, as text where it is text, else in hexadecimal.
 final class Shown {
     /// Of longer values a page gets the beginning, and is told so.
     private static final int BYTES_MAX = 64 << 10;
@@ -21,26 +23,13 @@ final class Shown {
 
     private Shown() {}
 
-    /// For searching; empty for none. Bytes that are no text come out as they can.
-    static String text(byte[] bytes) {
-        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    /// The value as JSON; null if it is none.
-    static Object json(byte[] bytes) {
-        if (bytes.length == 0 || bytes[0] != '{' && bytes[0] != '[') return null;
-        try {
-            return Tree.of(text(bytes));
-        } catch (JacksonException | IllegalArgumentException e) {
-            return null;
-        }
-    }
-
     /// Offsets pass what a number of JavaScript can hold, so they are texts.
-    static String json(Received record) {
+    ///
+    /// @param key null if there was nothing to decode; so is `value`
+    static String json(Received record, Decoded key, Decoded value) {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-            write(json, record);
+            write(json, record, key, value);
         }
         return text.toString();
     }
@@ -49,13 +38,16 @@ final class Shown {
         return length(record.key()) + length(record.value());
     }
 
-    private static void write(JsonGenerator json, Received record) {
+    private static void write(JsonGenerator json, Received record, Decoded key, Decoded value) {
         json.writeStartObject();
         json.writeNumberProperty("partition", record.partition());
         json.writeStringProperty("offset", Long.toString(record.offset()));
         json.writeNumberProperty("at", record.timestampMs());
-        bytes(json, "key", record.key());
-        bytes(json, "value", record.value());
+        Received readable = RecordDecoder.readable(record, key, value);
+        bytes(json, "key", readable.key());
+        bytes(json, "value", readable.value());
+        how(json, "keyAs", key);
+        how(json, "valueAs", value);
         json.writeNumberProperty("size", size(record));
         json.writeArrayPropertyStart("headers");
         for (Header each : record.headers()) {
@@ -68,8 +60,18 @@ final class Shown {
         json.writeEndObject();
     }
 
+    /// `{"format": "AVRO", "id": 7}`, or `{"why": ...}` it stays as it is.
+    private static void how(JsonGenerator json, String name, Decoded decoded) {
+        if (decoded == null) return;
+        PlainJson.write(json.writeName(name), switch (decoded) {
+            case Decoded.Text it -> PlainJson.object("format", it.format(), "id", it.id() == 0 ? null : it.id());
+            case Decoded.Undecodable it -> PlainJson.object("why", it.why());
+            case Decoded.Unanswered it -> PlainJson.object("why", it.why().getMessage());
+        });
+    }
+
     /// Null for none.
-    static byte[] copied(ByteBuffer value) {
+    private static byte[] copied(ByteBuffer value) {
         if (value == null) return null;
         byte[] bytes = new byte[value.remaining()];
         value.duplicate().get(bytes);
@@ -99,8 +101,9 @@ final class Shown {
         json.writeEndObject();
     }
 
-    /// Null if it is no text.
+    /// Null if it is no text, as is what begins with the zero that stands before a schema's id.
     private static String strict(byte[] bytes) {
+        if (bytes.length > 0 && bytes[0] == 0) return null;
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {

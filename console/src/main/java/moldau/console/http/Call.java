@@ -58,6 +58,11 @@ public final class Call {
         return Request.getPathInContext(request);
     }
 
+    /// Path and query, encoded as they were sent.
+    public String target() {
+        return request.getHttpURI().getPathQuery();
+    }
+
     /// What stands behind the path, with its question mark; empty if nothing does.
     public String search() {
         String query = request.getHttpURI().getQuery();

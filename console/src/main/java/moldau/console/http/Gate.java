@@ -8,7 +8,7 @@ import java.util.Set;
 /// - The request must be for a name of ours: a foreign name that resolves to this address is
 ///   refused.
 /// - What changes something must come from a page of ours: it has our origin, and the token that
-///   only our pages can read.
+///   only our pages can read. Programs need no token: a browser names the origin of all that writes.
 final class Gate {
     static final String TOKEN_HEADER = "X-Moldau-Token";
 
@@ -24,7 +24,8 @@ final class Gate {
 
     /// @param host as in the header of that name
     /// @param origin of the page that asks; null where a browser does not say, or it is no browser
-    void admit(String method, String host, String origin, String given, String contentType) {
+    void admit(Routes.Callers callers, String method, String host, String origin, String given, String contentType) {
+        if (callers == Routes.Callers.ANY_PAGE) return;
         if (hosts != null && !hosts.contains(withoutPort(host))) {
             throw new Refusal(403, "this console does not answer as " + host);
         }
@@ -32,6 +33,7 @@ final class Gate {
         if (origin != null && !origin.equals("http://" + host) && !origin.equals("https://" + host)) {
             throw new Refusal(403, "a page of another site may change nothing here");
         }
+        if (callers == Routes.Callers.PROGRAMS) return;
         if (!token.equals(given)) throw new Refusal(403, "this page is out of date: load it again");
         if (contentType == null || !contentType.startsWith("application/json")) {
             throw new Refusal(415, "expected JSON");

@@ -202,10 +202,8 @@ public final class HttpListener implements AutoCloseable {
         private void answer(Request request, Call call) throws Exception {
             Routes.Found found = routes.find(call);
             HttpFields headers = request.getHeaders();
-            if (!found.route().isOpen()) {
-                gate.admit(call.method(), headers.get("Host"), headers.get("Origin"),
-                        headers.get(Gate.TOKEN_HEADER), headers.get("Content-Type"));
-            }
+            gate.admit(found.route().callers(), call.method(), headers.get("Host"), headers.get("Origin"),
+                    headers.get(Gate.TOKEN_HEADER), headers.get("Content-Type"));
             found.route().answerer().answer(call.with(found.parts()));
         }
 

@@ -8,8 +8,10 @@ import java.util.Map;
 /// Which path is answered by whom. A part of a path in braces stands for any one part:
 /// `/api/topics/{topic}`; one that ends in `*` for all that follow and no other route answers, the longest first.
 public final class Routes {
-    /// @param isOpen whether pages of other sites may ask, as for beacons
-    record Route(String method, String[] parts, Answerer answerer, boolean isOpen) {
+    /// Who may ask.
+    enum Callers { OWN_PAGES, PROGRAMS, ANY_PAGE }
+
+    record Route(String method, String[] parts, Answerer answerer, Callers callers) {
         /// What the parts in braces stand for; null if the path is another one.
         Map<String, String> match(String[] path) {
             boolean isPrefix = isPrefix();
@@ -37,21 +39,26 @@ public final class Routes {
 
     /// Reads; changes nothing.
     public Routes get(String path, Answerer answerer) {
-        return add("GET", path, answerer, false);
+        return add("GET", path, answerer, Callers.OWN_PAGES);
     }
 
     /// Changes something: only pages of this console may ask.
     public Routes post(String path, Answerer answerer) {
-        return add("POST", path, answerer, false);
+        return add("POST", path, answerer, Callers.OWN_PAGES);
     }
 
     /// May be asked by pages of any site, and answers them nothing worth reading.
     public Routes open(String method, String path, Answerer answerer) {
-        return add(method, path, answerer, true);
+        return add(method, path, answerer, Callers.ANY_PAGE);
     }
 
-    private Routes add(String method, String path, Answerer answerer, boolean isOpen) {
-        routes.add(new Route(method, path.split("/", -1), answerer, isOpen));
+    /// For programs, which have no token; pages of other sites are kept out all the same.
+    public Routes forPrograms(String method, String path, Answerer answerer) {
+        return add(method, path, answerer, Callers.PROGRAMS);
+    }
+
+    private Routes add(String method, String path, Answerer answerer, Callers callers) {
+        routes.add(new Route(method, path.split("/", -1), answerer, callers));
         return this;
     }
 

@@ -1,5 +1,7 @@
 package moldau.wire.batch;
 
+import java.util.List;
+
 /// What a topic asks of the batches clients write to it.
 ///
 /// @param keepsCodec `compression.type=producer`: payloads stay byte for byte
@@ -10,6 +12,7 @@ package moldau.wire.batch;
 /// @param timestampAfterMsMax how far it may be ahead
 /// @param batchBytesMax `max.message.bytes`, of a batch as stored
 /// @param recordBytesMax `max.decompressed.message.bytes`, of a record in a compressed batch
+/// @param schemaRequired what must name a schema that the registry has; [Validation] does not see to it
 public record Rules(
         boolean keepsCodec,
         Compression compression,
@@ -18,47 +21,53 @@ public record Rules(
         long timestampBeforeMsMax,
         long timestampAfterMsMax,
         int batchBytesMax,
-        int recordBytesMax) {
+        int recordBytesMax,
+        List<SchemaMark> schemaRequired) {
 
     /// What Kafka's defaults ask for.
     public static final Rules DEFAULT = new Rules(
-        true, Compression.NONE, false, false, Long.MAX_VALUE, 3_600_000, 1_048_588, Integer.MAX_VALUE - 8);
+        true, Compression.NONE, false, false, Long.MAX_VALUE, 3_600_000, 1_048_588, Integer.MAX_VALUE - 8, List.of());
 
     /// What a batch may unpack to (security T6). It passes through a small window, so this bounds the
     /// time a batch takes, not memory: about a second.
-    static final long UNPACKED_BYTES_MAX = Integer.MAX_VALUE;
+    public static final long UNPACKED_BYTES_MAX = Integer.MAX_VALUE;
     /// A batch that is packed anew is held in one piece.
     static final long REPACKED_BYTES_MAX = 128L * 1024 * 1024;
 
     /// For `compression.type` other than `producer`.
     public Rules withCompression(Compression compression) {
         return new Rules(false, compression, compacted, appendTime, timestampBeforeMsMax,
-            timestampAfterMsMax, batchBytesMax, recordBytesMax);
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     public Rules withCompacted(boolean compacted) {
         return new Rules(keepsCodec, compression, compacted, appendTime, timestampBeforeMsMax,
-            timestampAfterMsMax, batchBytesMax, recordBytesMax);
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     public Rules withAppendTime(boolean appendTime) {
         return new Rules(keepsCodec, compression, compacted, appendTime, timestampBeforeMsMax,
-            timestampAfterMsMax, batchBytesMax, recordBytesMax);
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     public Rules withTimestampMs(long beforeMsMax, long afterMsMax) {
         return new Rules(keepsCodec, compression, compacted, appendTime, beforeMsMax,
-            afterMsMax, batchBytesMax, recordBytesMax);
+            afterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     public Rules withBatchBytesMax(int batchBytesMax) {
         return new Rules(keepsCodec, compression, compacted, appendTime, timestampBeforeMsMax,
-            timestampAfterMsMax, batchBytesMax, recordBytesMax);
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     public Rules withRecordBytesMax(int recordBytesMax) {
         return new Rules(keepsCodec, compression, compacted, appendTime, timestampBeforeMsMax,
-            timestampAfterMsMax, batchBytesMax, recordBytesMax);
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
+    }
+
+    public Rules withSchemaRequired(List<SchemaMark> schemaRequired) {
+        return new Rules(keepsCodec, compression, compacted, appendTime, timestampBeforeMsMax,
+            timestampAfterMsMax, batchBytesMax, recordBytesMax, schemaRequired);
     }
 
     Codec target(Codec sent) {

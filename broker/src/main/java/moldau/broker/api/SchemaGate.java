@@ -1,0 +1,128 @@
+package moldau.broker.api;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import moldau.base.Buffers;
+import moldau.base.fault.Malformed;
+import moldau.broker.config.TopicSettings;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.Header;
+import moldau.wire.batch.Records;
+import moldau.wire.batch.Rules;
+import moldau.wire.batch.SchemaMark;
+import moldau.wire.batch.Validated;
+import moldau.wire.batch.Validation;
+
+/// Keeps records without a known schema out of the topics that ask for it. An id may have been given a moment ago by
+/// another node, so a batch with an unknown one waits until the registry has been read anew, and later batches of its
+/// partition wait behind it. On the shard's loop.
+final class SchemaGate {
+    private record Held(Producing.Part part, Buffers.Lease copy, Consumer<ByteBuffer> append) {}
+
+    private final Shard shard;
+    private final SchemaIds ids;
+    /// As long as there are buffers for the copies.
+    private final Map<Partition, ArrayDeque<Held>> held = new HashMap<>();
+    /// Null until a topic asks.
+    private Records records;
+
+    SchemaGate(Shard shard, SchemaIds ids) {
+        this.shard = shard;
+        this.ids = ids;
+    }
+
+    boolean guards(Partition partition) {
+        return !partition.rules().schemaRequired().isEmpty() || !held.isEmpty() && held.containsKey(partition);
+    }
+
+    /// @param append is given the batch, now or later, unless the part is refused
+    void admit(Producing.Part part, Partition partition, ByteBuffer batch, Consumer<ByteBuffer> append) {
+        boolean isFirst = !held.containsKey(partition);
+        if (isFirst && refusal(partition, batch) == null) {
+            append.accept(batch);
+            return;
+        }
+        Buffers.Lease copy = shard.loop().buffers().acquire(Math.max(1, batch.remaining()));
+        if (copy == null) {
+            part.refuse(Errors.REQUEST_TIMED_OUT, "no memory left for the batch");
+            return;
+        }
+        copy.bytes().put(batch.duplicate()).flip();
+        held.computeIfAbsent(partition, _ -> new ArrayDeque<>()).add(new Held(part, copy, append));
+        if (isFirst) catchUp(partition);
+    }
+
+    private void catchUp(Partition partition) {
+        int earlier = held.get(partition).size();
+        ids.catchUp().whenComplete((_, failure) -> shard.loop().insist(() -> release(partition, earlier,
+                failure instanceof CompletionException ? failure.getCause() : failure)));
+    }
+
+    /// @param earlier how many came before the registry was read: only of those an unknown id is surely none
+    /// @param failure why it could not be read; null if it was
+    private void release(Partition partition, int earlier, Throwable failure) {
+        ArrayDeque<Held> queue = held.get(partition);
+        for (int i = 0; !queue.isEmpty(); i++) {
+            Validated.Rejected no = refusal(partition, queue.peek().copy.bytes());
+            if (no != null && i >= earlier) {
+                catchUp(partition);
+                return;
+            }
+            Held next = queue.poll();
+            if (no == null) {
+                next.append.accept(next.copy.bytes());
+                shard.writeGathered();
+            } else if (failure != null) {
+                next.part.refuse(Errors.REQUEST_TIMED_OUT,
+                        "the schema registry cannot be read: " + failure.getMessage());
+            } else {
+                next.part.reject(no);
+                shard.traffic().refused(partition.name().topic(), 0);
+            }
+            next.copy.release();
+        }
+        held.remove(partition);
+    }
+
+    /// Null if all is well, or if the batch is damaged, which validation has better words for.
+    private Validated.Rejected refusal(Partition partition, ByteBuffer sent) {
+        var errors = new ArrayList<Validated.RecordError>();
+        try {
+            Batches batches = new Batches().over(sent);
+            if (!batches.next() || batches.batch().isLegacy() || !batches.batch().isIntact()) return null;
+            if (records == null) records = new Records();
+            records.over(batches.batch(), Rules.UNPACKED_BYTES_MAX);
+            for (int index = 0; errors.size() < Validation.RECORD_ERRORS_MAX && records.next(); index++) {
+                String fault = fault(partition.rules().schemaRequired());
+                if (fault != null) errors.add(new Validated.RecordError(index, fault));
+            }
+        } catch (Malformed e) {
+            return new Validated.Rejected(Errors.INVALID_RECORD, e.getMessage(), List.of());
+        }
+        return errors.isEmpty() ? null : new Validated.Rejected(Errors.INVALID_RECORD, "record "
+                + errors.getFirst().index() + " of the batch: " + errors.getFirst().message(), errors);
+    }
+
+    /// Of the record that is looked at; null if it has none. What is null needs no schema.
+    private String fault(List<SchemaMark> required) {
+        List<Header> headers = records.headerCount() == 0 ? List.of() : records.headers();
+        for (SchemaMark each : required) {
+            ByteBuffer bytes = each == SchemaMark.KEY ? records.key() : records.value();
+            if (bytes == null) continue;
+            int id = each.read(bytes, headers);
+            if (id != SchemaMark.NONE && ids.has(id)) continue;
+            return "its " + each + (id == SchemaMark.NONE ? " names no schema" : " names the schema " + id
+                    + ", which the registry does not have") + " (" + TopicSettings.MOLDAU_SCHEMA_REQUIRED.key() + ")";
+        }
+        return null;
+    }
+}

@@ -1,0 +1,198 @@
+package moldau.cli.schema;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.CompatibilityLevel;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.RegistryMode;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+
+/// `moldau schema ls|get|add|check|delete|config`.
+public final class SchemaCommand {
+    /// For a level or a mode: that of the context, or of all.
+    private static final String INHERIT = "inherit";
+
+    private SchemaCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        String verb = words.isEmpty() ? "" : words.getFirst();
+        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
+        return switch (verb) {
+            case "ls" -> list(terminal, rest);
+            case "get" -> get(terminal, rest);
+            case "add" -> add(terminal, rest);
+            case "check" -> check(terminal, rest);
+            case "delete" -> delete(terminal, rest);
+            case "config" -> config(terminal, rest);
+            default -> throw Failure.unknownVerb("moldau schema", verb,
+                    List.of("ls", "get", "add", "check", "delete", "config"));
+        };
+    }
+
+    private static Grammar grammar(String usage) {
+        return RegistryOption.addTo(Session.grammar("moldau schema " + usage));
+    }
+
+    private static int ask(Terminal terminal, Arguments given, ToIntFunction<RegistryClient> work) {
+        return Session.run(terminal, given, null,
+                cluster -> work.applyAsInt(RegistryOption.open(terminal, given, cluster)));
+    }
+
+    private static int list(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, grammar("ls [SUBJECT]")
+                .flag("--deleted", "also what is deleted softly")
+                .choice("-o,--output", "json", "a line for each, with its schema"), words);
+        if (given == null) return Exit.OK;
+        String subject = given.word(null);
+        boolean withDeleted = given.has("--deleted");
+        return ask(terminal, given, registry -> {
+            List<SubjectVersion> versions = subject == null ? registry.latest(withDeleted)
+                    : registry.versions(subject, withDeleted).stream()
+                            .map(each -> registry.version(subject, each.toString())).toList();
+            if (given.has("--output")) {
+                for (SubjectVersion each : versions) terminal.out().println(PlainJson.write(each.json()));
+                return Exit.OK;
+            }
+            var table = new Table("SUBJECT", "VERSION", "ID", "TYPE");
+            for (SubjectVersion each : versions) {
+                table.row(Printable.escape(each.subject()), each.version(), each.id(),
+                        each.definition().type() + (each.isDeleted() ? " (deleted)" : ""));
+            }
+            table.print(terminal.out());
+            return Exit.OK;
+        });
+    }
+
+    private static int get(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, grammar("get [SUBJECT] [--version number | --id number]")
+                .value("--version", "number", "the latest by default")
+                .value("--id", "number", "as records name it"), words);
+        if (given == null) return Exit.OK;
+        given.exclude("--version", "--id");
+        String subject = given.has("--id") ? given.word("") : given.onlyWord("a subject, or --id");
+        int id = given.integer("--id", 0, 1);
+        return ask(terminal, given, registry -> {
+            SchemaDefinition found = given.has("--id") ? registry.byId(id, subject)
+                    : registry.version(subject, given.get("--version", RegistryClient.LATEST)).definition();
+            terminal.out().println(found.text().stripTrailing());
+            return Exit.OK;
+        });
+    }
+
+    private static SchemaDefinition source(Terminal terminal, Arguments given) {
+        if (given.words().size() != 2) throw given.grammar().misused("needs a subject and a file, or - for the input");
+        return SchemaSource.read(terminal, given, given.words().getLast());
+    }
+
+    private static int add(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, SchemaSource.addTo(grammar("add SUBJECT FILE"))
+                .flag("--normalize", "what differs only in order is the same schema")
+                .value("--id", "number", "in the mode import")
+                .value("--version", "number", "in the mode import"), words);
+        if (given == null) return Exit.OK;
+        SchemaDefinition definition = source(terminal, given);
+        Map<String, Object> chosen = PlainJson.object();
+        for (String each : List.of("id", "version")) {
+            if (given.has("--" + each)) chosen.put(each, given.integer("--" + each, 0, 1));
+        }
+        return ask(terminal, given, registry -> {
+            SubjectVersion made = registry.register(given.words().getFirst(), definition, given.has("--normalize"),
+                    chosen);
+            terminal.out().println(made.subject() + ": version " + made.version() + ", id " + made.id());
+            return Exit.OK;
+        });
+    }
+
+    private static int check(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, SchemaSource.addTo(grammar("check SUBJECT FILE")), words);
+        if (given == null) return Exit.OK;
+        SchemaDefinition definition = source(terminal, given);
+        String subject = given.words().getFirst();
+        return ask(terminal, given, registry -> {
+            List<String> conflicts = registry.conflicts(subject, definition);
+            terminal.out().println((conflicts.isEmpty() ? "compatible" : "incompatible") + " with " + subject
+                    + ", whose level is " + registry.level(subject) + (isThere(registry, subject) ? ""
+                    : " and which has no versions"));
+            for (String each : conflicts) terminal.out().println("  " + Printable.escape(each));
+            return conflicts.isEmpty() ? Exit.OK : Exit.FAILED;
+        });
+    }
+
+    /// Anything is compatible with a subject whose name is misspelt.
+    private static boolean isThere(RegistryClient registry, String subject) {
+        try {
+            return !registry.versions(subject, false).isEmpty();
+        } catch (RegistryError e) {
+            if (e.code() == RegistryError.NO_SUBJECT) return false;
+            throw e;
+        }
+    }
+
+    private static int delete(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, grammar("delete SUBJECT [--version number] [--permanent] [--yes]")
+                .value("--version", "number", "only this one")
+                .flag("--permanent", "of what is deleted softly already")
+                .flag("-y,--yes", "do not ask"), words);
+        if (given == null) return Exit.OK;
+        String subject = given.onlyWord("a subject");
+        String version = given.get("--version", null);
+        boolean permanent = given.has("--permanent");
+        return ask(terminal, given, registry -> {
+            registry.versions(subject, true);
+            String plan = (version == null ? subject : "version " + version + " of " + subject) + (permanent
+                    ? " will be gone, and records that have no other subject's schema can no longer be decoded."
+                    : " will not be listed any more; records can still be decoded.");
+            if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
+            terminal.out().println(subject + ": deleted " + (permanent ? "permanently" : "softly") + ", versions "
+                    + registry.delete(subject, version, permanent));
+            return Exit.OK;
+        });
+    }
+
+    private static int config(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, grammar("config [SUBJECT] [--compatibility level] [--mode mode]")
+                .choice("--compatibility", choices(CompatibilityLevel.values()), "what a new version owes to others")
+                .choice("--mode", choices(RegistryMode.values()), "what may be written")
+                .flag("--force", "begin an import although there are schemas"), words);
+        if (given == null) return Exit.OK;
+        given.require("--force", "--mode");
+        String scope = given.word(SubjectNames.ALL);
+        return ask(terminal, given, registry -> {
+            // What is read-only takes no level: it is opened before, and closed after.
+            boolean closes = given.get("--mode", "").startsWith("readonly");
+            if (given.has("--mode") && !closes) registry.setMode(scope, chosen(given, "--mode"), given.has("--force"));
+            if (given.has("--compatibility")) registry.setLevel(scope, chosen(given, "--compatibility"));
+            if (closes) registry.setMode(scope, chosen(given, "--mode"), false);
+            terminal.out().println((scope.isEmpty() ? "all subjects" : scope) + ": compatibility "
+                    + registry.level(scope) + ", mode " + registry.mode(scope));
+            return Exit.OK;
+        });
+    }
+
+    private static String choices(Enum<?>[] all) {
+        var choices = new StringBuilder();
+        for (Enum<?> each : all) choices.append(each.name().toLowerCase(Locale.ROOT)).append('|');
+        return choices + INHERIT;
+    }
+
+    /// Null to inherit.
+    private static String chosen(Arguments given, String option) {
+        String word = given.get(option, "");
+        return word.equals(INHERIT) ? null : word.toUpperCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,99 @@
+package moldau.cli.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.base.settings.SavedText;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.registry.format.SchemaType;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rule.Candidate;
+import moldau.registry.store.SchemaDefinition;
+
+/// A schema as a command is given it: a file as editors save them, and options for what the file does not say.
+final class SchemaSource {
+    private static final int BYTES_MAX = 4 << 20;
+
+    private SchemaSource() {}
+
+    static Grammar addTo(Grammar grammar) {
+        return grammar.choice("--type", "avro|json|protobuf", "where neither the file's name nor its text tells")
+                .value("--ref", "name=subject[@version]", "a type, $ref or import that it needs; may be repeated");
+    }
+
+    /// @param file `-` for the input
+    static SchemaDefinition read(Terminal terminal, Arguments given, String file) {
+        // A checkout on Windows must not make another schema of it.
+        String text = SavedText.of(bytes(terminal, file)).replaceAll("\r\n?", "\n");
+        if (text.isBlank()) throw misfit(file + " is empty");
+        SchemaType type = given.has("--type") ? SchemaType.named(given.get("--type", "")) : typeOf(file, text);
+        List<SchemaDefinition.Use> references =
+                given.all("--ref").stream().map(each -> reference(given, each)).toList();
+        return new SchemaDefinition(type.name(), text, references, null, null);
+    }
+
+    private static byte[] bytes(Terminal terminal, String file) {
+        try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) throw misfit(file + " has more than " + (BYTES_MAX >> 20) + " MB");
+            return bytes;
+        } catch (NoSuchFileException e) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static SchemaType typeOf(String file, String text) {
+        String name = file.toLowerCase(Locale.ROOT);
+        if (name.endsWith(".avsc")) return SchemaType.AVRO;
+        if (name.endsWith(".proto")) return SchemaType.PROTOBUF;
+        Object json;
+        try {
+            json = PlainJson.readCommented(text);
+        } catch (IllegalArgumentException e) {
+            if (name.endsWith(".json") || text.stripLeading().startsWith("{")) throw misfit(file + ": "
+                    + e.getMessage());
+            return SchemaType.PROTOBUF;
+        }
+        if (json instanceof List || json instanceof String) return SchemaType.AVRO;
+        if (json instanceof Map<?, ?> map) {
+            if (Stream.of("fields", "symbols", "size").anyMatch(map::containsKey)) return SchemaType.AVRO;
+            if (Stream.of("$schema", "$id", "$ref", "properties", "oneOf", "anyOf", "allOf").anyMatch(map::containsKey)
+                    || "object".equals(map.get("type"))) {
+                return SchemaType.JSON;
+            }
+            if (map.get("schema") instanceof String) {
+                throw misfit(file + " is a request or an answer of a registry").hint("the schema in it",
+                        "jq -r .schema");
+            }
+        }
+        throw Failure.usage(file + " does not tell its format").hint("say it", "--type avro, or --type json");
+    }
+
+    private static SchemaDefinition.Use reference(Arguments given, String text) {
+        int equals = text.indexOf('=');
+        if (equals <= 0 || equals == text.length() - 1) {
+            throw given.grammar().misused("--ref needs name=subject, such as shop.Customer=customer, not '" + text
+                    + "'");
+        }
+        String subject = text.substring(equals + 1);
+        int at = subject.matches(".+@\\d{1,9}") ? subject.lastIndexOf('@') : -1;
+        return new SchemaDefinition.Use(text.substring(0, equals), at < 0 ? subject : subject.substring(0, at),
+                at < 0 ? Candidate.NEXT : Integer.parseInt(subject.substring(at + 1)));
+    }
+
+    private static Failure misfit(String message) {
+        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", message);
+    }
+}

@@ -1,0 +1,51 @@
+package moldau.cli.session;
+
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.registry.rest.LocalRegistry;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaStore;
+
+/// Which schema registry a command asks: one at an address, or else the cluster's own, by its topic.
+public final class RegistryOption {
+    public static final String NAME = "--registry";
+
+    private static final String VARIABLE = "MOLDAU_REGISTRY";
+
+    private RegistryOption() {}
+
+    public static Grammar addTo(Grammar grammar) {
+        return grammar.value(NAME, "url", "a schema registry; else " + VARIABLE + " says it, or it is the cluster's");
+    }
+
+    /// Asks nobody yet.
+    public static RegistryClient open(Terminal terminal, Arguments given, ClusterClients cluster) {
+        String url = given.get(NAME, terminal.environment().getOrDefault(VARIABLE, ""));
+        if (url.isEmpty() && !given.has(NAME)) {
+            return new RegistryClient(new LocalRegistry(new SchemaStore(cluster::admin)));
+        }
+        try {
+            return new RegistryClient(new RemoteRegistry(url));
+        } catch (IllegalArgumentException e) {
+            throw given.grammar().misused(e.getMessage());
+        }
+    }
+
+    static Failure explained(RegistryError error) {
+        int exit = switch (error.status()) {
+            case 404 -> Exit.NOT_FOUND;
+            case 401, 403 -> Exit.DENIED;
+            default -> error.code() == RegistryError.TIMED_OUT ? Exit.NOT_REACHABLE : Exit.FAILED;
+        };
+        Failure failure = Failure.of(exit, "M-2060 SCHEMA_REGISTRY", Printable.escape(error.getMessage()));
+        if (exit == Exit.NOT_FOUND) return failure.hint("what there is", "moldau schema ls");
+        return exit != Exit.DENIED ? failure
+                : failure.hint("by the rights for your own topics", NAME + " https://USER:PASSWORD@HOST:9080");
+    }
+}

@@ -1,0 +1,78 @@
+package moldau.cli.topic;
+
+import java.io.PrintStream;
+import java.util.function.Predicate;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Received;
+import moldau.registry.record.Decoded;
+import moldau.registry.record.RecordDecoder;
+import moldau.registry.record.Where;
+
+/// `--decode` and `--where` of `moldau consume`. A search sees records decoded; they are printed so only if asked.
+final class Decoding {
+    /// A topic of other bytes would have one for each record.
+    private static final int WARNINGS_MAX = 10;
+
+    /// @param isKeyJson whether the key was decoded to an object or a list; so with `isValueJson`
+    record Printed(Received record, boolean isKeyJson, boolean isValueJson) {}
+
+    private final PrintStream err;
+    private final boolean decodes;
+    /// Null where nothing is asked for.
+    private final RecordDecoder decoder;
+    private final Predicate<Received> wanted;
+    private int warnings;
+
+    Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
+        err = terminal.err();
+        decodes = given.has("--decode");
+        boolean isAsked = decodes || given.has("--where");
+        decoder = isAsked ? new RecordDecoder(RegistryOption.open(terminal, given, cluster)) : null;
+        try {
+            wanted = isAsked ? Where.of(given.get("--where", "")) : null;
+        } catch (IllegalArgumentException e) {
+            throw given.grammar().misused("--where: " + e.getMessage());
+        }
+    }
+
+    static Grammar addTo(Grammar grammar) {
+        return RegistryOption.addTo(grammar
+                .flag("--decode", "Avro, Protobuf and JSON Schema by the registry, CBOR and MessagePack: as JSON")
+                .value("--where", "condition", "only records such as 'value.total > 100 and key = \"a\"'"));
+    }
+
+    static void check(Arguments given) {
+        if (!given.has("--where")) given.require(RegistryOption.NAME, "--decode");
+        // What a worker passes over no other would get.
+        given.exclude("--where", "--share");
+    }
+
+    /// @return null if it is not wanted
+    Printed apply(Received record) {
+        if (decoder == null) return new Printed(record, false, false);
+        Decoded key = checked(decoder.key(record), record, "key");
+        Decoded value = checked(decoder.value(record), record, "value");
+        Received readable = RecordDecoder.readable(record, key, value);
+        if (!wanted.test(readable)) return null;
+        return decodes ? new Printed(readable, isJson(key), isJson(value)) : new Printed(record, false, false);
+    }
+
+    private static boolean isJson(Decoded decoded) {
+        return decoded instanceof Decoded.Text it && it.isStructure();
+    }
+
+    private Decoded checked(Decoded decoded, Received record, String part) {
+        if (decoded instanceof Decoded.Unanswered it) throw it.why();
+        if (decoded instanceof Decoded.Undecodable it && warnings < WARNINGS_MAX) {
+            err.println("% the " + part + " at offset " + record.offset() + " of " + record.topic() + "-"
+                    + record.partition() + " stays as it is: " + Printable.escape(it.why())
+                    + (++warnings == WARNINGS_MAX ? " (of more nothing is said)" : ""));
+        }
+        return decoded;
+    }
+}

@@ -1,0 +1,65 @@
+package moldau.cli.topic;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Event;
+import moldau.registry.record.PackedJson;
+import moldau.registry.record.RecordEncoder;
+import moldau.wire.batch.SchemaMark;
+
+/// How `moldau produce` makes keys and values of the JSON that it is given.
+///
+/// @param key null to leave it as it is; so is `value`
+record Encodings(RecordEncoder key, RecordEncoder value) {
+    static Grammar addTo(Grammar grammar) {
+        return RegistryOption.addTo(grammar
+                .flag("--encode", "values are JSON, and written by the latest schema of TOPIC-value")
+                .value("--schema", "subject[@version]", "the same by this schema, or by an id")
+                .value("--key-schema", "subject[@version]", "the same for keys")
+                .value("--message", "name", "of a value's Protobuf schema; the first by default")
+                .choice("--pack", "cbor|msgpack", "values are JSON, and written so"));
+    }
+
+    /// Asks the registry for the schemas, if any are named.
+    static Encodings of(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
+        given.exclude("--encode", "--schema", "--pack");
+        String key = given.get("--key-schema", null);
+        String value = given.has("--encode") ? SchemaMark.VALUE.subject(topic) : given.get("--schema", null);
+        if (value == null) given.require("--message", "--encode");
+        RecordEncoder packed = !given.has("--pack") ? null
+                : given.get("--pack", "").equals("cbor") ? PackedJson.cbor() : PackedJson.messagePack();
+        if (key == null && value == null) {
+            given.require(RegistryOption.NAME, "--encode");
+            return new Encodings(null, packed);
+        }
+        var registry = RegistryOption.open(terminal, given, cluster);
+        return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null),
+                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null)));
+    }
+
+    /// What is null stays null.
+    Event apply(Event event, long line) {
+        if (key == null && value == null) return event;
+        return new Event(event.topic(), event.partition(), event.timestampMs(), encoded(key, event.key(), line, "key"),
+                encoded(value, event.value(), line, "value"), event.headers());
+    }
+
+    private static byte[] encoded(RecordEncoder encoder, byte[] text, long line, String part) {
+        if (encoder == null || text == null) return text;
+        try {
+            return encoder.encode(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString());
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + line + ", the " + part + ": "
+                    + (e instanceof CharacterCodingException ? "it is not UTF-8" : Printable.escape(e.getMessage())));
+        }
+    }
+}

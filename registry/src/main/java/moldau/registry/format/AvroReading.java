@@ -1,0 +1,118 @@
+package moldau.registry.format;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.DecoderFactory;
+
+/// Avro's bytes as plain JSON: a union is its value, a decimal a number, a time ISO 8601, bytes Base64.
+///
+/// Avro's own readers believe the lengths in a record and load classes that a schema names, which a node must not.
+final class AvroReading {
+    static final int DEPTH_MAX = 200;
+    /// A list of nulls takes no bytes, however long it says it is.
+    private static final int VALUES_MAX = 500_000;
+    /// Printing a number takes time by the square of its length.
+    private static final int DECIMAL_BYTES_MAX = 256;
+
+    private final BinaryDecoder in;
+    private final int size;
+    private int values;
+
+    private AvroReading(ByteBuffer payload) {
+        size = payload.remaining();
+        in = DecoderFactory.get().binaryDecoder(payload.array(), payload.arrayOffset() + payload.position(), size,
+                null);
+    }
+
+    static Object read(Schema schema, ByteBuffer payload) {
+        try {
+            var reading = new AvroReading(payload);
+            Object value = reading.value(schema, 0);
+            if (!reading.in.isEnd()) throw new IllegalArgumentException("it goes on where its schema ends");
+            return value;
+        } catch (EOFException e) {
+            throw new IllegalArgumentException("it ends before its schema does");
+        } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private Object value(Schema schema, int depth) throws IOException {
+        if (depth > DEPTH_MAX) throw new IllegalArgumentException("it is more than " + DEPTH_MAX + " levels deep");
+        if (++values > VALUES_MAX) throw new IllegalArgumentException("it has more than " + VALUES_MAX + " values");
+        return switch (schema.getType()) {
+            case NULL -> null;
+            case BOOLEAN -> in.readBoolean();
+            case INT -> AvroTime.shown(schema.getLogicalType(), in.readInt());
+            case LONG -> AvroTime.shown(schema.getLogicalType(), in.readLong());
+            case FLOAT -> in.readFloat();
+            case DOUBLE -> in.readDouble();
+            case STRING -> string();
+            case BYTES -> binary(schema, bytes(in.readLong()));
+            case FIXED -> binary(schema, bytes(schema.getFixedSize()));
+            case ENUM -> chosen(schema.getEnumSymbols());
+            case UNION -> value(chosen(schema.getTypes()), depth + 1);
+            case ARRAY -> list(schema.getElementType(), depth + 1);
+            case MAP -> map(schema.getValueType(), depth + 1);
+            case RECORD -> {
+                var fields = new LinkedHashMap<String, Object>();
+                for (Schema.Field each : schema.getFields()) fields.put(each.name(), value(each.schema(), depth + 1));
+                yield fields;
+            }
+        };
+    }
+
+    private List<Object> list(Schema element, int depth) throws IOException {
+        var list = new ArrayList<>();
+        for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
+            for (long i = 0; i < count; i++) list.add(value(element, depth));
+        }
+        return list;
+    }
+
+    private Map<String, Object> map(Schema value, int depth) throws IOException {
+        var map = new LinkedHashMap<String, Object>();
+        for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
+            for (long i = 0; i < count; i++) map.put(string(), value(value, depth));
+        }
+        return map;
+    }
+
+    private <T> T chosen(List<T> choices) throws IOException {
+        int index = in.readInt();
+        if (index >= 0 && index < choices.size()) return choices.get(index);
+        throw new IllegalArgumentException("it takes choice " + index + " of " + choices.size());
+    }
+
+    private String string() throws IOException {
+        return new String(bytes(in.readLong()), StandardCharsets.UTF_8);
+    }
+
+    private byte[] bytes(long length) throws IOException {
+        if (length < 0 || length > size) throw new EOFException();
+        byte[] bytes = new byte[(int) length];
+        in.readFixed(bytes);
+        return bytes;
+    }
+
+    private static Object binary(Schema schema, byte[] bytes) {
+        if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal && bytes.length > 0
+                && bytes.length <= DECIMAL_BYTES_MAX) {
+            return new BigDecimal(new BigInteger(bytes), decimal.getScale());
+        }
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}

@@ -1,0 +1,117 @@
+package moldau.registry.format;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import moldau.registry.json.PlainJson;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+
+/// A schema of Avro. What it refers to are named types.
+final class AvroSchema implements ParsedSchema {
+    /// In Avro's own order; in the normal form other attributes follow by the alphabet.
+    private static final List<String> LEADING = List.of("type", "name", "namespace", "doc", "fields", "symbols",
+            "items", "values", "size", "default");
+
+    private final String source;
+    private final SequencedMap<String, String> references;
+    private final Schema schema;
+    private final String whole;
+
+    private AvroSchema(String source, SequencedMap<String, String> references) {
+        this.source = source;
+        this.references = references;
+        this.schema = read(NameValidator.NO_VALIDATION);
+        this.whole = schema.toString();
+    }
+
+    static ParsedSchema parse(String text, SequencedMap<String, String> references) {
+        return new AvroSchema(PlainJson.write(PlainJson.readCommented(text)), references);
+    }
+
+    private Schema read(NameValidator names) {
+        // Connectors have always written defaults that do not fit their type.
+        var parser = new Schema.Parser(names).setValidateDefaults(false);
+        references.values().stream().distinct().forEach(parser::parse);
+        return parser.parse(source);
+    }
+
+    @Override
+    public void checkNew() {
+        try {
+            read(NameValidator.UTF_VALIDATOR);
+        } catch (AvroRuntimeException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /// Avro's own printing would spell out the types that are only referred to.
+    @Override
+    public String text(boolean normalize) {
+        String text = references.isEmpty() ? whole : source;
+        return normalize ? normal(text) : text;
+    }
+
+    @Override
+    public String identity(boolean normalize) {
+        return normalize ? normal(whole) : whole;
+    }
+
+    private static String normal(String text) {
+        return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text))));
+    }
+
+    private static Object ordered(Object value) {
+        if (value instanceof List<?> list) return list.stream().map(AvroSchema::ordered).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var ordered = new LinkedHashMap<Object, Object>();
+        // A field begins with its name, a type with its kind.
+        boolean isType = map.containsKey("fields") || map.containsKey("symbols") || map.containsKey("size");
+        if (!isType && map.containsKey("name")) ordered.put("name", null);
+        for (String each : LEADING) if (map.containsKey(each)) ordered.put(each, null);
+        map.forEach((name, each) -> ordered.put(name, name.equals("aliases") && each instanceof List<?> aliases
+                ? aliases.stream().map(String::valueOf).sorted().toList() : ordered(each)));
+        return ordered;
+    }
+
+    @Override
+    public String formatted(String format) {
+        return format.equals("resolved") ? whole : null;
+    }
+
+    @Override
+    public List<String> whyUnreadable(ParsedSchema writer) {
+        return SchemaCompatibility.checkReaderWriterCompatibility(schema, ((AvroSchema) writer).schema).getResult()
+                .getIncompatibilities().stream().map(each -> each.getLocation() + ": " + words(each)).toList();
+    }
+
+    private static String words(SchemaCompatibility.Incompatibility found) {
+        return switch (found.getType()) {
+            case READER_FIELD_MISSING_DEFAULT_VALUE ->
+                    "the field '" + found.getMessage() + "' is not written and has no default";
+            case MISSING_ENUM_SYMBOLS -> "the symbols " + found.getMessage() + " are unknown, and there is no default";
+            case NAME_MISMATCH -> found.getWriterFragment().getFullName() + " is called "
+                    + found.getReaderFragment().getFullName() + ", without an alias";
+            default -> found.getMessage();
+        } + " (" + found.getType() + ")";
+    }
+
+    @Override
+    public boolean isString() {
+        return schema.getType() == Schema.Type.STRING;
+    }
+
+    @Override
+    public Object decode(ByteBuffer payload) {
+        return AvroReading.read(schema, payload);
+    }
+
+    @Override
+    public byte[] encode(Object value, String message) {
+        return AvroWriting.write(schema, value);
+    }
+}

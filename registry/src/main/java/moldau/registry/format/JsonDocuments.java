@@ -1,0 +1,131 @@
+package moldau.registry.format;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.registry.json.JsonFields;
+import moldau.registry.json.PlainJson;
+
+/// A JSON Schema and those that it was given as references, with each `$ref` followed. Nothing is looked for
+/// elsewhere.
+final class JsonDocuments {
+    /// Of a schema that has no `$id`; no host can have this name (RFC 2606).
+    static final String BASE = "https://schema.invalid/";
+    /// Below these stand values, in which `$ref` is a name as any other.
+    private static final Set<String> VALUES = Set.of("const", "enum", "default", "examples");
+    /// Below these stand names, each with a schema.
+    private static final Set<String> NAMES = Set.of("properties", "patternProperties", "definitions", "$defs",
+            "dependencies", "dependentSchemas");
+
+    /// Stands in the place of the text of a `$ref`. Equal only to itself, since schemas make circles.
+    static final class Pointer {
+        final Object target;
+
+        Pointer(Object target) {
+            this.target = target;
+        }
+    }
+
+    private final Map<String, String> texts;
+    private final Map<String, Object> trees = new LinkedHashMap<>();
+    /// Schemas within the documents that have an `$id`.
+    private final Map<String, Object> identified = new HashMap<>();
+    private final Object root;
+
+    /// @throws IllegalArgumentException if a `$ref` leads nowhere
+    JsonDocuments(String text, SequencedMap<String, String> references) {
+        texts = new HashMap<>(references);
+        root = PlainJson.read(text);
+        references.forEach((name, each) -> {
+            trees.put(name, PlainJson.read(each));
+            if (trees.get(name) instanceof Map<?, ?> map && map.get("$id") instanceof String id) texts.put(id, each);
+        });
+        trees.put(BASE, root);
+        for (Object each : trees.values()) {
+            walk(each, schema -> {
+                if (schema.getOrDefault("$id", schema.get("id")) instanceof String id) {
+                    identified.put(id.replaceFirst("#$", ""), schema);
+                }
+                if (schema.get("$anchor") instanceof String anchor) identified.put("#" + anchor, schema);
+            });
+        }
+        for (Object each : trees.values()) {
+            walk(each, schema -> {
+                if (schema.get("$ref") instanceof String ref) schema.put("$ref", new Pointer(follow(ref, each)));
+            });
+        }
+    }
+
+    Object root() {
+        return root;
+    }
+
+    /// Of the reference that an address means.
+    String text(String address) {
+        String text = find(texts, address);
+        if (text == null) throw unknown(address.replace(BASE, ""));
+        return text;
+    }
+
+    /// Names may be relative, on either side: of those that end alike the longest is taken.
+    private static <T> T find(Map<String, T> named, String address) {
+        if (named.containsKey(address)) return named.get(address);
+        return named.keySet().stream()
+                .filter(name -> tail(address).endsWith(tail(name)) || tail(name).endsWith(tail(address)))
+                .max(Comparator.comparing(String::length)).map(named::get).orElse(null);
+    }
+
+    private static String tail(String name) {
+        return "/" + name.replaceFirst("^(\\.{0,2}/)+", "");
+    }
+
+    private static void walk(Object value, Consumer<Map<String, Object>> visitor) {
+        if (value instanceof List<?> list) list.forEach(each -> walk(each, visitor));
+        if (!(value instanceof Map)) return;
+        Map<String, Object> schema = JsonFields.of(value).all();
+        visitor.accept(schema);
+        schema.forEach((keyword, below) -> {
+            if (NAMES.contains(keyword) && below instanceof Map<?, ?> named) {
+                named.values().forEach(each -> walk(each, visitor));
+            } else if (!VALUES.contains(keyword)) {
+                walk(below, visitor);
+            }
+        });
+    }
+
+    private Object follow(String ref, Object home) {
+        int hash = ref.indexOf('#');
+        String address = hash < 0 ? ref : ref.substring(0, hash);
+        String fragment = hash < 0 ? "" : ref.substring(hash + 1);
+        if (JsonSchema.isDraft(address)) return true;
+        Object at = address.isEmpty() ? home : find(trees, address);
+        if (at == null) at = find(identified, address);
+        if (at == null) throw unknown(address);
+        if (!fragment.isEmpty() && !fragment.startsWith("/")) {
+            at = identified.get("#" + fragment);
+        } else if (!fragment.isEmpty()) {
+            String pointer = URLDecoder.decode(fragment.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
+            for (String step : pointer.split("/")) at = below(at, step.replace("~1", "/").replace("~0", "~"));
+        }
+        if (at == null) throw new IllegalArgumentException("the $ref '" + ref + "' points at nothing");
+        return at;
+    }
+
+    private static Object below(Object at, String step) {
+        if (at instanceof Map<?, ?> map) return map.get(step);
+        return at instanceof List<?> list && step.matches("\\d{1,6}") && Integer.parseInt(step) < list.size()
+                ? list.get(Integer.parseInt(step)) : null;
+    }
+
+    private static IllegalArgumentException unknown(String address) {
+        return new IllegalArgumentException("the $ref '" + address + "' is none of its references, and nothing is"
+                + " fetched: register that schema, and name it as a reference");
+    }
+}

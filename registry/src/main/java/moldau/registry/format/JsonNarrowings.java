@@ -1,0 +1,266 @@
+package moldau.registry.format;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import moldau.registry.json.PlainJson;
+
+/// Where a reader's JSON Schema refuses what a writer's allows. In general that cannot be decided: what is not seen
+/// to be allowed counts as refused. As other registries have it, `oneOf` is read as `anyOf`, and a property with a
+/// default may become required.
+final class JsonNarrowings {
+    private static final int STEPS_MAX = 2_000_000;
+    private static final int DEPTH_MAX = 200;
+    private static final List<String> CHOICES = List.of("anyOf", "oneOf");
+    /// Keywords that are only compared: the reader may drop them, and neither add nor change them.
+    private static final List<String> OPAQUE = List.of("if", "then", "else", "contains", "minContains", "maxContains",
+            "propertyNames", "unevaluatedProperties", "unevaluatedItems", "$dynamicRef", "$recursiveRef");
+    private static final List<String> DEPENDENCIES = List.of("dependencies", "dependentRequired", "dependentSchemas");
+
+    /// Pairs of schemas, by identity.
+    private static final class Pairs {
+        private final Map<Object, Set<Object>> all = new IdentityHashMap<>();
+
+        boolean add(Object first, Object second) {
+            return all.computeIfAbsent(first, _ -> Collections.newSetFromMap(new IdentityHashMap<>())).add(second);
+        }
+
+        void remove(Object first, Object second) {
+            all.get(first).remove(second);
+        }
+    }
+
+    /// Those that are being compared: who comes to them again has gone round a circle and found nothing.
+    private final Pairs open = new Pairs();
+    private List<String> found = new ArrayList<>();
+    private int steps;
+    private int depth;
+
+    private JsonNarrowings() {}
+
+    static List<String> of(Object reader, Object writer) {
+        var narrowings = new JsonNarrowings();
+        try {
+            narrowings.compare(reader, writer, "#");
+        } catch (TooInvolved | StackOverflowError e) {
+            return List.of("#: the schemas are too involved to be compared");
+        }
+        return narrowings.found.stream().distinct().toList();
+    }
+
+    private static final class TooInvolved extends RuntimeException {}
+
+    private void step() {
+        if (++steps > STEPS_MAX || depth > DEPTH_MAX) throw new TooInvolved();
+    }
+
+    private void compare(Object reader, Object writer, String path) {
+        step();
+        if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || same(reader, writer, new Pairs())) return;
+        if (Boolean.FALSE.equals(reader)) {
+            found.add(path + ": may be written, and is not allowed");
+        } else if (open.add(reader, writer)) {
+            depth++;
+            byChoices(JsonKeywords.of(reader), merged(JsonKeywords.of(writer)), path);
+            depth--;
+            open.remove(reader, writer);
+        }
+    }
+
+    private boolean allows(Runnable comparison) {
+        List<String> outer = found;
+        found = new ArrayList<>();
+        comparison.run();
+        boolean allows = found.isEmpty();
+        found = outer;
+        return allows;
+    }
+
+    private boolean same(Object one, Object other, Pairs seen) {
+        step();
+        return switch (one) {
+            case JsonDocuments.Pointer a when other instanceof JsonDocuments.Pointer b ->
+                    !seen.add(a.target, b.target) || same(a.target, b.target, seen);
+            case Map<?, ?> a when other instanceof Map<?, ?> b -> a.keySet().equals(b.keySet())
+                    && a.keySet().stream().allMatch(name -> same(a.get(name), b.get(name), seen));
+            case List<?> a when other instanceof List<?> b -> {
+                boolean isSame = a.size() == b.size();
+                for (int i = 0; isSame && i < a.size(); i++) isSame = same(a.get(i), b.get(i), seen);
+                yield isSame;
+            }
+            case BigDecimal a when other instanceof BigDecimal b -> a.compareTo(b) == 0;
+            case null, default -> Objects.equals(one, other);
+        };
+    }
+
+    /// A writer and its parts as one. What two of them say differently is said once, so that it allows no less.
+    private JsonKeywords merged(JsonKeywords writer) {
+        if (writer.parts().isEmpty()) return writer;
+        depth++;
+        step();
+        JsonKeywords whole = writer.without("$ref").without("allOf");
+        for (Object each : writer.parts()) whole = both(whole, merged(JsonKeywords.of(each)));
+        depth--;
+        return whole;
+    }
+
+    private static JsonKeywords both(JsonKeywords first, JsonKeywords second) {
+        var all = new LinkedHashMap<>(second.all());
+        all.putAll(first.all());
+        var properties = new LinkedHashMap<>(second.map("properties"));
+        first.map("properties").forEach((name, schema) -> properties.merge(name, schema,
+                (one, other) -> Map.of("allOf", List.of(other, one))));
+        var required = new ArrayList<Object>(first.list("required"));
+        required.addAll(second.list("required"));
+        return new JsonKeywords(all).with("properties", properties).with("required", required);
+    }
+
+    /// Each choice of the writer must be allowed, and by some choice of the reader.
+    private void byChoices(JsonKeywords reader, JsonKeywords writer, String path) {
+        for (String keyword : CHOICES) {
+            if (!writer.all().containsKey(keyword)) continue;
+            for (Object each : writer.list(keyword)) {
+                if (Boolean.FALSE.equals(each) || !open.add(reader.all(), each)) continue;
+                byChoices(reader, both(merged(JsonKeywords.of(each)), writer.without(keyword)), path);
+                open.remove(reader.all(), each);
+            }
+            return;
+        }
+        for (Object each : reader.parts()) compare(each, writer.all(), path);
+        for (String keyword : CHOICES) {
+            if (!reader.all().containsKey(keyword)) continue;
+            for (Object type : writer.types()) {
+                Object typed = writer.with("type", type).all();
+                if (reader.list(keyword).stream().anyMatch(each -> allows(() -> compare(each, typed, path)))) continue;
+                found.add(path + ": no choice of " + keyword + " allows every " + type + " that may be written");
+            }
+        }
+        byKeywords(reader, writer, path);
+    }
+
+    private void byKeywords(JsonKeywords reader, JsonKeywords writer, String path) {
+        List<?> types = writer.types();
+        for (Object each : types) {
+            boolean isAllowed = reader.types().contains(each)
+                    || "integer".equals(each) && reader.types().contains("number");
+            if (!isAllowed) found.add(path + ": the type " + each + " may be written, and is not allowed");
+        }
+        values(reader.values(), writer.values(), path);
+        if (types.contains("string")) {
+            sizes(reader, writer, "Length", path);
+            kept("pattern", reader.all(), writer.all(), path);
+        }
+        if (types.contains("number") || types.contains("integer")) numbers(reader, writer, path);
+        if (types.contains("array")) arrays(reader, writer, path);
+        if (types.contains("object")) objects(reader, writer, path);
+        for (String each : OPAQUE) kept(each, reader.all(), writer.all(), path);
+        Object excluded = reader.all().get("not");
+        if (excluded != null && !allows(() -> compare(writer.all().getOrDefault("not", false), excluded, path))) {
+            found.add(path + ": 'not' excludes more");
+        }
+    }
+
+    private void kept(String keyword, Map<String, Object> reader, Map<String, Object> writer, String path) {
+        if (reader.containsKey(keyword) && !same(reader.get(keyword), writer.get(keyword), new Pairs())) {
+            found.add(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "another" : "new"));
+        }
+    }
+
+    private void values(List<?> allowed, List<?> written, String path) {
+        if (allowed == null) return;
+        if (written == null) {
+            found.add(path + ": only listed values are allowed, and any may be written");
+            return;
+        }
+        for (Object value : written) {
+            if (allowed.stream().anyMatch(each -> same(each, value, new Pairs()))) continue;
+            found.add(path + ": " + PlainJson.write(value) + " may be written, and is not allowed");
+        }
+    }
+
+    /// @param of what follows `min` and `max` in the keywords
+    private void sizes(JsonKeywords reader, JsonKeywords writer, String of, String path) {
+        BigDecimal most = reader.number("max" + of);
+        if (most != null && (writer.number("max" + of) == null || most.compareTo(writer.number("max" + of)) < 0)) {
+            found.add(path + ": max" + of + " " + most + " is less than may be written");
+        }
+        BigDecimal least = reader.number("min" + of);
+        if (least != null && least.compareTo(Objects.requireNonNullElse(writer.number("min" + of), BigDecimal.ZERO))
+                > 0) {
+            found.add(path + ": min" + of + " " + least + " is more than may be written");
+        }
+    }
+
+    private void numbers(JsonKeywords reader, JsonKeywords writer, String path) {
+        for (int sign : new int[] {1, -1}) {
+            JsonKeywords.Extreme allowed = reader.extreme(sign);
+            JsonKeywords.Extreme written = writer.extreme(sign);
+            if (allowed == null) continue;
+            int room = written == null ? -1 : sign * allowed.number().compareTo(written.number());
+            if (room < 0 || room == 0 && allowed.isExcluded() && !written.isExcluded()) {
+                found.add(path + ": the " + (sign > 0 ? "maximum " : "minimum ") + allowed.number()
+                        + " leaves out numbers that may be written");
+            }
+        }
+        BigDecimal factor = reader.number("multipleOf");
+        BigDecimal step = writer.number("multipleOf");
+        if (step == null && !writer.types().contains("number")) step = BigDecimal.ONE;
+        if (factor != null && factor.signum() > 0 && (step == null || step.remainder(factor).signum() != 0)) {
+            found.add(path + ": numbers may be written that are no multiple of " + factor);
+        }
+    }
+
+    private void arrays(JsonKeywords reader, JsonKeywords writer, String path) {
+        sizes(reader, writer, "Items", path);
+        if (Boolean.TRUE.equals(reader.all().get("uniqueItems"))) kept("uniqueItems", reader.all(), writer.all(), path);
+        int named = Math.max(reader.tuple().size(), writer.tuple().size());
+        for (int i = 0; i <= named; i++) {
+            compare(reader.item(i), writer.item(i), path + "/items" + (i < named ? "/" + i : ""));
+        }
+    }
+
+    private void objects(JsonKeywords reader, JsonKeywords writer, String path) {
+        sizes(reader, writer, "Properties", path);
+        for (Object name : reader.list("required")) {
+            boolean hasDefault = JsonKeywords.of(reader.map("properties").get(name)).all().containsKey("default");
+            if (hasDefault || writer.list("required").contains(name)) continue;
+            found.add(path + ": '" + name + "' is required, has no default and may be left out");
+        }
+        var names = new LinkedHashSet<>(reader.map("properties").keySet());
+        names.addAll(writer.map("properties").keySet());
+        for (String name : names) property(reader, writer, name, path + "/properties/" + name);
+        var patterns = new LinkedHashSet<>(reader.map("patternProperties").keySet());
+        patterns.addAll(writer.map("patternProperties").keySet());
+        for (String each : patterns) {
+            compare(reader.map("patternProperties").getOrDefault(each, reader.others()),
+                    writer.map("patternProperties").getOrDefault(each, writer.others()),
+                    path + "/patternProperties/" + each);
+        }
+        compare(reader.others(), writer.others(), path + "/additionalProperties");
+        for (String keyword : DEPENDENCIES) {
+            for (String name : reader.map(keyword).keySet()) {
+                kept(name, reader.map(keyword), writer.map(keyword), path + "/" + keyword);
+            }
+        }
+    }
+
+    private void property(JsonKeywords reader, JsonKeywords writer, String name, String path) {
+        List<Object> written = writer.property(name);
+        boolean isOpen = !writer.map("properties").containsKey(name) && written.equals(List.of(true));
+        for (Object each : reader.property(name)) {
+            if (!isOpen) {
+                compare(each, written.size() == 1 ? written.getFirst() : Map.of("allOf", written), path);
+            } else if (!allows(() -> compare(each, true, path))) {
+                found.add(path + ": anything may be written under this name, as the writer's additionalProperties is"
+                        + " not false");
+            }
+        }
+    }
+}

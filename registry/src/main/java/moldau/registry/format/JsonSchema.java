@@ -1,0 +1,135 @@
+package moldau.registry.format;
+
+import com.networknt.schema.AbsoluteIri;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.resource.InputStreamSource;
+import com.networknt.schema.resource.SchemaLoader;
+import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import moldau.registry.json.PlainJson;
+
+/// A schema of JSON Schema, in the draft that it names, else in draft 7.
+final class JsonSchema implements ParsedSchema {
+    private static final int FAULTS_TOLD = 5;
+    /// The drafts themselves, which lie in the library's jar.
+    private static final Pattern DRAFT = Pattern.compile(
+            "https?://json-schema\\.org/draft(-0[467]|/20(19-09|20-12))/(schema|meta/[a-z-]+)#?");
+
+    private final Object tree;
+    private final JsonDocuments documents;
+    private final Schema validator;
+
+    private JsonSchema(String text, SequencedMap<String, String> references) {
+        tree = PlainJson.read(text);
+        if (!(tree instanceof Map || tree instanceof Boolean)) {
+            throw new IllegalArgumentException("a JSON Schema is an object, true or false");
+        }
+        documents = new JsonDocuments(text, references);
+        validator = registry(documents).getSchema(SchemaLocation.of(JsonDocuments.BASE), forValidator(text),
+                InputFormat.JSON);
+        validator.initializeValidators();
+    }
+
+    static ParsedSchema parse(String text, SequencedMap<String, String> references) {
+        return new JsonSchema(text, references);
+    }
+
+    private static SchemaRegistry registry(JsonDocuments documents) {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7,
+                builder -> builder.schemaLoader(new ReferencesOnly(documents)));
+    }
+
+    /// The only way by which the library comes to a document. Its own would also read addresses and the class path.
+    private static final class ReferencesOnly extends SchemaLoader {
+        private final JsonDocuments documents;
+
+        ReferencesOnly(JsonDocuments documents) {
+            super(List.of(), List.of());
+            this.documents = documents;
+        }
+
+        @Override
+        public InputStreamSource getSchemaResource(AbsoluteIri address) {
+            if (isDraft(address.toString())) return super.getSchemaResource(address);
+            byte[] text = forValidator(documents.text(address.toString())).getBytes(StandardCharsets.UTF_8);
+            return () -> new ByteArrayInputStream(text);
+        }
+    }
+
+    static boolean isDraft(String address) {
+        return DRAFT.matcher(address).matches();
+    }
+
+    /// A `$schema` that is no draft would have to be fetched.
+    private static String forValidator(String text) {
+        if (!(PlainJson.read(text) instanceof Map<?, ?> map)) return text;
+        var known = new LinkedHashMap<Object, Object>(map);
+        known.put("$schema", draft(map).getDialectId());
+        return PlainJson.write(known);
+    }
+
+    private static SpecificationVersion draft(Object tree) {
+        String named = tree instanceof Map<?, ?> map ? String.valueOf(map.get("$schema")) : "";
+        for (SpecificationVersion each : SpecificationVersion.values()) {
+            if (named.contains(each.getDialectId().replaceAll("^https?://|#$", ""))) return each;
+        }
+        return SpecificationVersion.DRAFT_7;
+    }
+
+    @Override
+    public void checkNew() {
+        check(Drafts.REGISTRY.getSchema(SchemaLocation.of(draft(tree).getDialectId())), text(false));
+    }
+
+    /// Read when a first schema is judged, and kept.
+    private static final class Drafts {
+        static final SchemaRegistry REGISTRY = registry(new JsonDocuments("true", new LinkedHashMap<>()));
+    }
+
+    private static void check(Schema schema, String json) {
+        try {
+            String faults = schema.validate(json, InputFormat.JSON).stream().limit(FAULTS_TOLD)
+                    .map(each -> (each.getInstanceLocation() + ": " + each.getMessage()).replaceFirst("^: ", ""))
+                    .collect(Collectors.joining("; "));
+            if (!faults.isEmpty()) throw new IllegalArgumentException(faults);
+        } catch (SchemaException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("the schema refers to itself without end");
+        }
+    }
+
+    @Override
+    public String text(boolean normalize) {
+        return PlainJson.write(normalize ? PlainJson.sorted(tree) : tree);
+    }
+
+    @Override
+    public List<String> whyUnreadable(ParsedSchema writer) {
+        return JsonNarrowings.of(documents.root(), ((JsonSchema) writer).documents.root());
+    }
+
+    @Override
+    public Object decode(ByteBuffer payload) {
+        return PlainJson.read(StandardCharsets.UTF_8.decode(payload).toString());
+    }
+
+    @Override
+    public byte[] encode(Object value, String message) {
+        String compact = PlainJson.write(value);
+        check(validator, compact);
+        return compact.getBytes(StandardCharsets.UTF_8);
+    }
+}

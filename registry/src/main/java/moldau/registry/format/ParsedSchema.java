@@ -1,0 +1,47 @@
+package moldau.registry.format;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// A schema that its format's library has understood, with all that it refers to. For any thread.
+///
+/// What does not fit is an `IllegalArgumentException` that says where and why.
+public interface ParsedSchema {
+    /// As it is kept.
+    ///
+    /// @param normalize whether what may stand in any order is put into one
+    String text(boolean normalize);
+
+    /// Two schemas with the same references are one if this is equal.
+    default String identity(boolean normalize) {
+        return text(normalize);
+    }
+
+    /// As clients ask for it by `?format=`.
+    ///
+    /// @return null if it has no such form
+    default String formatted(String format) {
+        return null;
+    }
+
+    /// What is asked of new schemas only: those that another registry has let in stay usable.
+    default void checkNew() {}
+
+    /// Why a reader of this schema cannot read all that a writer of the other one may write; empty if it can.
+    ///
+    /// @param writer of the same type
+    List<String> whyUnreadable(ParsedSchema writer);
+
+    /// Whether all of it is one string of Avro, as keys often are: people write that without quotes.
+    default boolean isString() {
+        return false;
+    }
+
+    /// What follows the id in a key or a value, as [moldau.registry.json.PlainJson] writes it.
+    Object decode(ByteBuffer payload);
+
+    /// The way back.
+    ///
+    /// @param message of Protobuf; null for the first
+    byte[] encode(Object value, String message);
+}

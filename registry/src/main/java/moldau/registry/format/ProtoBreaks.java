@@ -1,0 +1,107 @@
+package moldau.registry.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Where a reader's `.proto` file loses or misreads what a writer's may write, by the rules of Protobuf's guide on
+/// updating a message.
+final class ProtoBreaks {
+    private final List<String> found = new ArrayList<>();
+    private final Set<List<Descriptor>> compared = new HashSet<>();
+
+    private ProtoBreaks() {}
+
+    static List<String> of(FileDescriptor reader, FileDescriptor writer) {
+        if (!reader.getPackage().equals(writer.getPackage())) {
+            return List.of("the package '" + writer.getPackage() + "' is called '" + reader.getPackage() + "'");
+        }
+        var breaks = new ProtoBreaks();
+        breaks.messages(reader::findMessageTypeByName, writer.getMessageTypes());
+        return breaks.found;
+    }
+
+    private void messages(Function<String, Descriptor> read, List<Descriptor> written) {
+        for (Descriptor writer : written) {
+            if (writer.getOptions().getMapEntry()) continue;
+            Descriptor reader = read.apply(writer.getName());
+            if (reader == null) {
+                found.add(writer.getFullName() + ": the message may be written, and is unknown");
+            } else {
+                message(reader, writer);
+                messages(reader::findNestedTypeByName, writer.getNestedTypes());
+            }
+        }
+    }
+
+    private void message(Descriptor reader, Descriptor writer) {
+        if (reader == writer || !compared.add(List.of(reader, writer))) return;
+        for (FieldDescriptor each : reader.getFields()) {
+            FieldDescriptor written = writer.findFieldByNumber(each.getNumber());
+            if (each.isRequired() && (written == null || !written.isRequired())) {
+                add(each, "is required, and may be left out");
+            }
+            if (written != null) field(each, written);
+        }
+        for (FieldDescriptor each : writer.getFields()) {
+            if (reader.findFieldByNumber(each.getNumber()) != null) continue;
+            if (each.isRequired()) add(each, "is required of the writer, and unknown");
+            OneofDescriptor oneOf = each.getRealContainingOneof();
+            if (oneOf != null && reader.getRealOneofs().stream().anyMatch(it -> it.getName().equals(oneOf.getName()))) {
+                add(each, "is missing from the oneof " + oneOf.getName());
+            }
+        }
+        for (OneofDescriptor each : reader.getRealOneofs()) oneOf(each, writer);
+    }
+
+    /// Of fields that are written side by side a oneof keeps the last.
+    private void oneOf(OneofDescriptor reader, Descriptor writer) {
+        var independent = new HashSet<Object>();
+        for (FieldDescriptor each : reader.getFields()) {
+            FieldDescriptor written = writer.findFieldByNumber(each.getNumber());
+            if (written == null) continue;
+            independent.add(written.getRealContainingOneof() == null ? written : written.getRealContainingOneof());
+        }
+        if (independent.size() > 1) found.add(reader.getFullName()
+                + ": the oneof has fields that may be written together");
+    }
+
+    private void field(FieldDescriptor reader, FieldDescriptor writer) {
+        boolean isMessage = reader.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+        boolean areMaps = reader.isMapField() && writer.isMapField();
+        boolean isNamed = isMessage || reader.getJavaType() == FieldDescriptor.JavaType.ENUM;
+        boolean isRenamed = isNamed && reader.getType() == writer.getType() && !areMaps
+                && !ProtoNormalForm.type(reader).equals(ProtoNormalForm.type(writer));
+        if (isRenamed || encoding(reader) != encoding(writer)) {
+            add(reader, "is written as " + ProtoNormalForm.type(writer) + " and read as "
+                    + ProtoNormalForm.type(reader));
+        } else if (isMessage) {
+            message(reader.getMessageType(), writer.getMessageType());
+        } else if (reader.isRepeated() != writer.isRepeated() && encoding(reader) != FieldDescriptor.Type.BYTES) {
+            // Repeated numbers are packed, and look like bytes to who expects one.
+            add(reader, "is repeated on one side only");
+        }
+    }
+
+    /// One type for all that can be read as each other.
+    private static FieldDescriptor.Type encoding(FieldDescriptor field) {
+        return switch (field.getType()) {
+            case INT32, UINT32, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;
+            case SINT32 -> FieldDescriptor.Type.SINT64;
+            case SFIXED32 -> FieldDescriptor.Type.FIXED32;
+            case SFIXED64 -> FieldDescriptor.Type.FIXED64;
+            case STRING -> FieldDescriptor.Type.BYTES;
+            default -> field.getType();
+        };
+    }
+
+    private void add(FieldDescriptor field, String what) {
+        found.add(field.getFullName() + ": field " + field.getNumber() + " " + what);
+    }
+}

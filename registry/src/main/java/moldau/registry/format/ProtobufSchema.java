@@ -1,0 +1,152 @@
+package moldau.registry.format;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.UninitializedMessageException;
+import com.google.protobuf.util.JsonFormat;
+import com.squareup.wire.schema.internal.parser.ProtoFileElement;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import moldau.registry.json.PlainJson;
+
+/// A `.proto` file. What it refers to are its imports.
+///
+/// A payload begins by saying which message it is: how many indexes follow, then those, from the file down through
+/// nested messages, all as zigzag varints. A lone 0 is the first message.
+final class ProtobufSchema implements ParsedSchema {
+    private final String source;
+    private final ProtoFileElement parsed;
+    private final FileDescriptor file;
+    private final Map<String, Descriptor> messages = new LinkedHashMap<>();
+    private final JsonFormat.TypeRegistry types;
+
+    private ProtobufSchema(String text, SequencedMap<String, String> references) {
+        source = ProtoSource.of(text);
+        parsed = ProtoDescriptors.parse(source);
+        file = new ProtoImports(references).link("default", parsed);
+        collect(file.getMessageTypes());
+        types = JsonFormat.TypeRegistry.newBuilder().add(file.getMessageTypes()).build();
+    }
+
+    static ParsedSchema parse(String text, SequencedMap<String, String> references) {
+        return new ProtobufSchema(text, references);
+    }
+
+    private void collect(List<Descriptor> some) {
+        for (Descriptor each : some) {
+            if (!each.getOptions().getMapEntry()) messages.put(each.getFullName(), each);
+            collect(each.getNestedTypes());
+        }
+    }
+
+    /// Comments are worth keeping, and the order of fields does no harm.
+    @Override
+    public String text(boolean normalize) {
+        return source;
+    }
+
+    @Override
+    public String identity(boolean normalize) {
+        return ProtoNormalForm.of(parsed, normalize ? file : null);
+    }
+
+    @Override
+    public String formatted(String format) {
+        return format.equals("serialized") ? Base64.getEncoder().encodeToString(file.toProto().toByteArray()) : null;
+    }
+
+    @Override
+    public List<String> whyUnreadable(ParsedSchema writer) {
+        return ProtoBreaks.of(file, ((ProtobufSchema) writer).file);
+    }
+
+    @Override
+    public Object decode(ByteBuffer payload) {
+        try {
+            Descriptor named = named(payload);
+            CodedInputStream in = CodedInputStream.newInstance(payload);
+            DynamicMessage message = DynamicMessage.parseFrom(named == null ? indexed(in) : named, in);
+            // Without the fields that have their default, `value.count = 0` would find nothing.
+            return PlainJson.read(JsonFormat.printer().usingTypeRegistry(types)
+                    .preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence().print(message));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /// Apicurio's serializer begins with a small message instead, whose one field is the name.
+    ///
+    /// @return null if this payload does not; else it is moved behind that
+    private Descriptor named(ByteBuffer payload) {
+        int at = payload.position();
+        int length = payload.remaining() < 3 ? -1 : payload.get(at + 2);
+        if (length <= 0 || payload.get(at) != length + 2 || payload.get(at + 1) != 0x0a
+                || payload.remaining() < length + 3) {
+            return null;
+        }
+        Descriptor message = message(StandardCharsets.UTF_8.decode(payload.slice(at + 3, length)).toString());
+        if (message != null) payload.position(at + 3 + length);
+        return message;
+    }
+
+    private Descriptor indexed(CodedInputStream in) throws IOException {
+        int count = in.readSInt32();
+        Descriptor message = null;
+        for (int i = 0; i < Math.max(1, count); i++) {
+            List<Descriptor> choices = message == null ? file.getMessageTypes() : message.getNestedTypes();
+            int index = count == 0 ? 0 : in.readSInt32();
+            if (count < 0 || index < 0 || index >= choices.size()) {
+                throw new IllegalArgumentException("it names a message that the schema does not have");
+            }
+            message = choices.get(index);
+        }
+        return message;
+    }
+
+    /// @param name with the package or without
+    /// @return null if there is none
+    private Descriptor message(String name) {
+        return messages.getOrDefault(name, messages.get(file.getPackage() + "." + name));
+    }
+
+    @Override
+    public byte[] encode(Object value, String name) {
+        Descriptor type = name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
+        if (type == null) {
+            throw new IllegalArgumentException("the schema has no message" + (name == null ? "" : " " + name
+                    + ", but " + messages.keySet()));
+        }
+        try {
+            DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+            JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(value), message);
+            var bytes = new ByteArrayOutputStream();
+            CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+            for (int each : indexes(type)) out.writeSInt32NoTag(each);
+            message.build().writeTo(out);
+            out.flush();
+            return bytes.toByteArray();
+        } catch (IOException | UninitializedMessageException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static List<Integer> indexes(Descriptor message) {
+        var indexes = new ArrayList<Integer>();
+        for (Descriptor each = message; each != null; each = each.getContainingType()) {
+            indexes.addFirst(each.getIndex());
+        }
+        if (!indexes.equals(List.of(0))) indexes.addFirst(indexes.size());
+        return indexes;
+    }
+}

@@ -1,0 +1,37 @@
+package moldau.registry.format;
+
+import java.util.Locale;
+import java.util.SequencedMap;
+
+/// The formats, by the names that the API has for them.
+public enum SchemaType {
+    AVRO, JSON, PROTOBUF;
+
+    /// @throws IllegalArgumentException if there is none of that name
+    public static SchemaType named(String name) {
+        for (SchemaType each : values()) if (each.name().equals(name.toUpperCase(Locale.ROOT))) return each;
+        throw new IllegalArgumentException("the type of a schema is AVRO, JSON or PROTOBUF, not '" + name + "'");
+    }
+
+    /// Reads nothing but what it is given: no file and no address.
+    ///
+    /// @param references texts of all that it needs, by the names it knows them by, each after those that it needs
+    /// @throws IllegalArgumentException if it is no schema of this type
+    public ParsedSchema parse(String text, SequencedMap<String, String> references) {
+        if (text.isBlank()) throw new IllegalArgumentException("it is empty");
+        try {
+            return switch (this) {
+                case AVRO -> AvroSchema.parse(text, references);
+                case JSON -> JsonSchema.parse(text, references);
+                case PROTOBUF -> ProtobufSchema.parse(text, references);
+            };
+        } catch (IllegalArgumentException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // Each library has exceptions of its own for a bad text, and lets some of Java's through.
+            throw new IllegalArgumentException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("it is nested too deeply");
+        }
+    }
+}

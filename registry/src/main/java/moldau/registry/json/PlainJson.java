@@ -1,0 +1,136 @@
+package moldau.registry.json;
+
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+
+/// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. The parser bounds depth and
+/// sizes.
+public final class PlainJson {
+    private static final JsonFactory STRICT = new JsonFactory();
+    private static final JsonFactory COMMENTED = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .build();
+    /// Reckoning with `1e999999999` would take minutes.
+    private static final int EXPONENT_MAX = 10_000;
+    /// The parser's advice is for programmers who configure it.
+    private static final Pattern ADVICE = Pattern.compile(
+            "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
+
+    private PlainJson() {}
+
+    /// @throws IllegalArgumentException if it is not one value of JSON
+    public static Object read(String text) {
+        return read(STRICT, text);
+    }
+
+    /// As [#read], passing over comments as Java has them.
+    public static Object readCommented(String text) {
+        return read(COMMENTED, text);
+    }
+
+    private static Object read(JsonFactory factory, String text) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
+            if (parser.nextToken() == null) throw new IllegalArgumentException("this is no JSON: it is empty");
+            Object value = value(parser);
+            if (parser.nextToken() != null) throw new IllegalArgumentException("this is more than one value of JSON");
+            return value;
+        } catch (JacksonException e) {
+            String where = e.getLocation() == null ? ""
+                    : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
+            throw new IllegalArgumentException("this is no JSON" + where + ": "
+                    + ADVICE.matcher(e.getOriginalMessage()).replaceFirst(""));
+        }
+    }
+
+    private static Object value(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                var map = new LinkedHashMap<String, Object>();
+                while (parser.nextToken() != JsonToken.END_OBJECT) {
+                    String name = parser.currentName();
+                    parser.nextToken();
+                    map.put(name, value(parser));
+                }
+                yield map;
+            }
+            case START_ARRAY -> {
+                List<Object> list = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) list.add(value(parser));
+                yield list;
+            }
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getString());
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            case VALUE_NULL -> null;
+            default -> parser.getString();
+        };
+    }
+
+    private static BigDecimal number(String text) {
+        var number = new BigDecimal(text);
+        if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;
+        throw new IllegalArgumentException("the exponent of " + text + " is beyond " + EXPONENT_MAX);
+    }
+
+    /// Without blanks. Numbers of any class are taken; those that JSON does not have become texts.
+    public static String write(Object value) {
+        var text = new StringWriter();
+        try (JsonGenerator json = STRICT.createGenerator(ObjectWriteContext.empty(), text)) {
+            write(json, value);
+        }
+        return text.toString();
+    }
+
+    /// To any format that Jackson writes.
+    public static void write(JsonGenerator json, Object value) {
+        switch (value) {
+            case null -> json.writeNull();
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                map.forEach((name, each) -> write(json.writeName(name.toString()), each));
+                json.writeEndObject();
+            }
+            case Collection<?> list -> {
+                json.writeStartArray();
+                for (Object each : list) write(json, each);
+                json.writeEndArray();
+            }
+            case Boolean flag -> json.writeBoolean(flag);
+            case BigDecimal number -> json.writeNumber(number);
+            case Double number -> json.writeNumber(number);
+            case Float number -> json.writeNumber(number);
+            case Number number -> json.writeNumber(number.longValue());
+            default -> json.writeString(value.toString());
+        }
+    }
+
+    /// The same value with the names of all objects in alphabetical order.
+    public static Object sorted(Object value) {
+        if (value instanceof List<?> list) return list.stream().map(PlainJson::sorted).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var sorted = new TreeMap<String, Object>();
+        map.forEach((name, each) -> sorted.put((String) name, sorted(each)));
+        return sorted;
+    }
+
+    /// An object of names and values in turn, without those whose value is null. It may be added to.
+    public static Map<String, Object> object(Object... pairs) {
+        var object = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < pairs.length; i += 2) if (pairs[i + 1] != null) object.put((String) pairs[i], pairs[i + 1]);
+        return object;
+    }
+}

@@ -1,0 +1,18 @@
+package moldau.registry.record;
+
+import moldau.registry.rule.RegistryError;
+
+/// What became of a key or a value that was no plain text.
+public sealed interface Decoded {
+    /// @param text JSON, or the string that a schema of one string stands for
+    /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR` or `MSGPACK`
+    /// @param id of its schema; 0 for none
+    /// @param isStructure whether it is an object or a list
+    record Text(String text, String format, int id, boolean isStructure) implements Decoded {}
+
+    /// It names a schema that there is not, or does not fit the one that it names. Such may be any bytes.
+    record Undecodable(String why) implements Decoded {}
+
+    /// The registry does not answer, or does not tell this user.
+    record Unanswered(RegistryError why) implements Decoded {}
+}

@@ -1,0 +1,170 @@
+package moldau.registry.record;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.registry.json.PlainJson;
+import org.msgpack.core.MessageBufferPacker;
+import org.msgpack.core.MessagePack;
+import org.msgpack.core.MessageUnpacker;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.cbor.CBORFactory;
+
+/// CBOR and MessagePack, which need no schema. Nothing marks them: bytes are taken for one if they are one map of it,
+/// to their very end. No text begins as such a map does.
+public final class PackedJson {
+    private static final int DEPTH_MAX = 200;
+
+    private PackedJson() {}
+
+    public static RecordEncoder cbor() {
+        return json -> Cbor.write(narrowed(PlainJson.read(json)));
+    }
+
+    public static RecordEncoder messagePack() {
+        return json -> Msgpack.write(narrowed(PlainJson.read(json)));
+    }
+
+    /// @return null if it is neither
+    static Decoded recognize(byte[] bytes) {
+        int first = bytes.length < 3 ? 0 : bytes[0] & 0xff;
+        try {
+            if (first > 0x80 && first <= 0x8f || (first == 0xde || first == 0xdf) && bytes[1] >= 0) {
+                return new Decoded.Text(PlainJson.write(Msgpack.read(bytes)), "MSGPACK", 0, true);
+            }
+            return first > 0xa0 && first <= 0xbf ? new Decoded.Text(Cbor.read(bytes), "CBOR", 0, true) : null;
+        } catch (IOException | RuntimeException e) {
+            // Other bytes fail in whichever way the library has for what it meets.
+            return null;
+        }
+    }
+
+    /// Numbers as programs have them: of 64 bits, whole or not.
+    private static Object narrowed(Object value) {
+        if (value instanceof List<?> list) return list.stream().map(PackedJson::narrowed).toList();
+        if (value instanceof Map<?, ?> map) {
+            var narrowed = new LinkedHashMap<>();
+            map.forEach((name, each) -> narrowed.put(name, narrowed(each)));
+            return narrowed;
+        }
+        if (!(value instanceof BigDecimal number)) return value;
+        if (number.scale() != 0) return number.doubleValue();
+        if (number.unscaledValue().bitLength() < Long.SIZE) return number.longValue();
+        throw new IllegalArgumentException(number + " has more than 64 bits");
+    }
+
+    /// A class for each library, so that neither is loaded for the other.
+    private static final class Cbor {
+        private static final CBORFactory CBOR = new CBORFactory();
+        private static final JsonFactory JSON = new JsonFactory();
+
+        static String read(byte[] bytes) throws IOException {
+            var text = new StringWriter();
+            try (JsonParser in = CBOR.createParser(ObjectReadContext.empty(), bytes);
+                    JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+                in.nextToken();
+                out.copyCurrentStructure(in);
+                if (in.nextToken() != null) throw new IOException("more follows");
+            }
+            return text.toString();
+        }
+
+        static byte[] write(Object value) {
+            var bytes = new ByteArrayOutputStream();
+            try (JsonGenerator out = CBOR.createGenerator(ObjectWriteContext.empty(), bytes)) {
+                PlainJson.write(out, value);
+            }
+            return bytes.toByteArray();
+        }
+    }
+
+    private static final class Msgpack {
+        static Object read(byte[] bytes) throws IOException {
+            try (MessageUnpacker in = MessagePack.newDefaultUnpacker(bytes)) {
+                Object value = read(in, bytes.length, 0);
+                if (in.hasNext()) throw new IOException("more follows");
+                return value;
+            }
+        }
+
+        /// The library's own `unpackValue` makes room for as much as the bytes say will follow.
+        private static Object read(MessageUnpacker in, int size, int depth) throws IOException {
+            if (depth > DEPTH_MAX) throw new IOException("too deep");
+            return switch (in.getNextFormat().getValueType()) {
+                case NIL -> {
+                    in.unpackNil();
+                    yield null;
+                }
+                case BOOLEAN -> in.unpackBoolean();
+                case INTEGER -> new BigDecimal(in.unpackBigInteger());
+                case FLOAT -> in.unpackDouble();
+                case STRING -> new String(payload(in, in.unpackRawStringHeader(), size), StandardCharsets.UTF_8);
+                case BINARY -> Base64.getEncoder().encodeToString(payload(in, in.unpackBinaryHeader(), size));
+                case EXTENSION -> {
+                    var header = in.unpackExtensionTypeHeader();
+                    yield header.isTimestampType() ? in.unpackTimestamp(header).toString()
+                            : Base64.getEncoder().encodeToString(payload(in, header.getLength(), size));
+                }
+                case ARRAY -> {
+                    var list = new ArrayList<>();
+                    for (int left = in.unpackArrayHeader(); left > 0; left--) list.add(read(in, size, depth + 1));
+                    yield list;
+                }
+                case MAP -> {
+                    var map = new LinkedHashMap<String, Object>();
+                    for (int left = in.unpackMapHeader(); left > 0; left--) {
+                        map.put(String.valueOf(read(in, size, depth + 1)), read(in, size, depth + 1));
+                    }
+                    yield map;
+                }
+            };
+        }
+
+        private static byte[] payload(MessageUnpacker in, int length, int size) throws IOException {
+            if (length > size) throw new IOException("too long");
+            return in.readPayload(length);
+        }
+
+        static byte[] write(Object value) {
+            try (MessageBufferPacker out = MessagePack.newDefaultBufferPacker()) {
+                write(out, value);
+                return out.toByteArray();
+            } catch (IOException e) {
+                throw new UncheckedIOException("only memory is written to", e);
+            }
+        }
+
+        private static void write(MessageBufferPacker out, Object value) throws IOException {
+            switch (value) {
+                case null -> out.packNil();
+                case Boolean flag -> out.packBoolean(flag);
+                case Long number -> out.packLong(number);
+                case Double number -> out.packDouble(number);
+                case List<?> list -> {
+                    out.packArrayHeader(list.size());
+                    for (Object each : list) write(out, each);
+                }
+                case Map<?, ?> map -> {
+                    out.packMapHeader(map.size());
+                    for (var each : map.entrySet()) {
+                        out.packString((String) each.getKey());
+                        write(out, each.getValue());
+                    }
+                }
+                default -> out.packString((String) value);
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package moldau.registry.record;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import moldau.client.Received;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.wire.batch.SchemaMark;
+
+/// Keys and values as JSON: those that name a schema by what the registry has, and CBOR and MessagePack by
+/// themselves. The registry is asked when a first record names a schema. For one thread.
+public final class RecordDecoder {
+    private static final int SCHEMAS_MAX = 200;
+    /// What was not to be had is asked for again after this.
+    private static final Duration DOUBT = Duration.ofSeconds(10);
+
+    private record Named(String subject, int id) {}
+
+    /// @param schema null if it failed
+    private record Found(ParsedSchema schema, String type, Decoded failure, long atNanos) {
+        boolean holds() {
+            return schema != null || System.nanoTime() - atNanos < DOUBT.toNanos();
+        }
+    }
+
+    private final RegistryClient registry;
+    private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
+    /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
+    private Found silence;
+
+    public RecordDecoder(RegistryClient registry) {
+        this.registry = registry;
+    }
+
+    /// @return null if there is nothing to decode
+    public Decoded key(Received record) {
+        return decode(record, record.key(), SchemaMark.KEY);
+    }
+
+    /// @return null if there is nothing to decode
+    public Decoded value(Received record) {
+        return decode(record, record.value(), SchemaMark.VALUE);
+    }
+
+    /// The record with text in the place of what was decoded.
+    public static Received readable(Received record, Decoded key, Decoded value) {
+        return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
+                record.appendTime(), bytes(key, record.key()), bytes(value, record.value()), record.headers(),
+                record.leaderEpoch());
+    }
+
+    private static byte[] bytes(Decoded decoded, byte[] otherwise) {
+        return decoded instanceof Decoded.Text it ? it.text().getBytes(StandardCharsets.UTF_8) : otherwise;
+    }
+
+    private Decoded decode(Received record, byte[] bytes, SchemaMark part) {
+        if (bytes == null) return null;
+        ByteBuffer payload = ByteBuffer.wrap(bytes);
+        int id = part.read(payload, record.headers());
+        if (id == SchemaMark.NONE) return PackedJson.recognize(bytes);
+        Found found = find(new Named(part.subject(record.topic()), id));
+        if (found.schema == null) return found.failure;
+        try {
+            Object value = found.schema.decode(payload);
+            return new Decoded.Text(found.schema.isString() ? (String) value : PlainJson.write(value), found.type, id,
+                    value instanceof Map || value instanceof List);
+        } catch (IllegalArgumentException e) {
+            return new Decoded.Undecodable("it does not fit the schema " + id + ": " + e.getMessage());
+        }
+    }
+
+    private Found find(Named named) {
+        Found found = schemas.get(named);
+        if (found != null && found.holds()) return found;
+        if (silence != null && silence.holds()) return silence;
+        try {
+            SchemaDefinition definition = registry.byId(named.id, named.subject);
+            found = new Found(registry.parse(definition, SubjectNames.USUAL_CONTEXT), definition.type(), null, 0);
+        } catch (RegistryError e) {
+            boolean isOfSchema = e.status() == RegistryError.NO_PATH || e.code() == RegistryError.INVALID_SCHEMA;
+            found = new Found(null, null, isOfSchema ? new Decoded.Undecodable(e.getMessage())
+                    : new Decoded.Unanswered(e), System.nanoTime());
+            if (e.status() >= 500) silence = found;
+        }
+        schemas.put(named, found);
+        if (schemas.size() > SCHEMAS_MAX) schemas.pollFirstEntry();
+        return found;
+    }
+}

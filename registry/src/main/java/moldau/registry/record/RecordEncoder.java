@@ -1,0 +1,36 @@
+package moldau.registry.record;
+
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.wire.batch.SchemaMark;
+
+/// Makes a key or a value of JSON, as a serializer would have written it.
+@FunctionalInterface
+public interface RecordEncoder {
+    /// @throws IllegalArgumentException saying where it does not fit
+    byte[] encode(String json);
+
+    /// @param schema `SUBJECT` for its latest version, `SUBJECT@3`, or an id
+    /// @param message of Protobuf; null for the first
+    /// @throws moldau.registry.rule.RegistryError if the schema cannot be had
+    static RecordEncoder of(RegistryClient registry, String schema, String message) {
+        if (schema.matches("\\d{1,9}")) {
+            int id = Integer.parseInt(schema);
+            return of(registry, id, registry.byId(id, ""), SubjectNames.USUAL_CONTEXT, message);
+        }
+        int at = schema.matches(".+@\\d+") ? schema.lastIndexOf('@') : -1;
+        SubjectVersion version = at < 0 ? registry.version(schema, RegistryClient.LATEST)
+                : registry.version(schema.substring(0, at), schema.substring(at + 1));
+        return of(registry, version.id(), version.definition(), version.context(), message);
+    }
+
+    private static RecordEncoder of(RegistryClient registry, int id, SchemaDefinition definition, String context,
+            String message) {
+        ParsedSchema parsed = registry.parse(definition, context);
+        return json -> SchemaMark.before(id, parsed.encode(parsed.isString() ? json : PlainJson.read(json), message));
+    }
+}

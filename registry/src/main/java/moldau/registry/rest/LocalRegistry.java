@@ -1,0 +1,76 @@
+package moldau.registry.rest;
+
+import java.util.function.Supplier;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.SchemaCache;
+import moldau.registry.store.SchemaStore;
+import moldau.wire.Errors;
+
+/// The registry of a cluster, answered in this process from the topic itself. For any thread.
+public final class LocalRegistry implements Registry {
+    private static final RestRoutes ROUTES = new RestRoutes();
+
+    static {
+        SubjectsApi.answerOn(ROUTES);
+        SubjectSettingsApi.answerOn(ROUTES);
+        ApicurioApi.answerOn(ROUTES);
+    }
+
+    private final SchemaStore store;
+    private final SchemaCache cache = new SchemaCache();
+
+    public LocalRegistry(SchemaStore store) {
+        this.store = store;
+    }
+
+    /// With the rights of whoever the store reads and writes as.
+    @Override
+    public RestResponse ask(RestRequest request) {
+        return ask(request, new SubjectRights(null));
+    }
+
+    /// The same registry for somebody else, who may do what the cluster's rules allow him.
+    public Registry as(Supplier<Admin> caller) {
+        return request -> ask(request, new SubjectRights(caller));
+    }
+
+    private RestResponse ask(RestRequest request, SubjectRights rights) {
+        boolean isApicurio = ApicurioApi.isFor(request);
+        RestResponse response;
+        try {
+            response = answer(request, rights);
+        } catch (RegistryError | Refused | Unreachable | IllegalArgumentException e) {
+            response = isApicurio ? ApicurioApi.refusal(explained(e)) : RestResponse.of(explained(e));
+        }
+        String accepted = String.valueOf(request.headers().apply("Accept"));
+        boolean wantsPlain = isApicurio || accepted.contains(RestResponse.JSON) && !accepted.contains("schemaregistry");
+        return wantsPlain && response.type().equals(RestResponse.CONFLUENT) ? response.as(RestResponse.JSON) : response;
+    }
+
+    private RestResponse answer(RestRequest request, SubjectRights rights) {
+        var call = new RestCall(request, store, cache, rights);
+        try {
+            return ROUTES.answer(call);
+        } catch (RegistryError e) {
+            // What is missing from subjects that are out of date may well be there.
+            throw e.status() == RegistryError.NO_PATH && call.unread() != null ? call.unread() : e;
+        }
+    }
+
+    private static RegistryError explained(RuntimeException why) {
+        return switch (why) {
+            case RegistryError error -> error;
+            case Unreachable e -> new RegistryError(RegistryError.TIMED_OUT, e.getMessage());
+            case Refused e -> new RegistryError(switch (e.code()) {
+                case Errors.SASL_AUTHENTICATION_FAILED -> RegistryError.NOT_LOGGED_IN;
+                case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.CLUSTER_AUTHORIZATION_FAILED -> RegistryError.FORBIDDEN;
+                case Errors.MESSAGE_TOO_LARGE -> RegistryError.TOO_LARGE;
+                default -> RegistryError.STORE_FAILED;
+            }, e.getMessage());
+            default -> new RegistryError(RegistryError.BAD_REQUEST, why.getMessage());
+        };
+    }
+}

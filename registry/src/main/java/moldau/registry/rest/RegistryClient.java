@@ -1,0 +1,151 @@
+package moldau.registry.rest;
+
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.JsonFields;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.SchemaCache;
+import moldau.registry.rule.SubjectSettings;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+
+/// What commands and the console ask of a registry, wherever it is. Methods block, and throw [RegistryError].
+///
+/// A `scope` is a subject, a context, or [SubjectNames#ALL].
+public final class RegistryClient {
+    public static final String LATEST = "latest";
+
+    private final Registry registry;
+    private final SchemaCache cache = new SchemaCache();
+
+    public RegistryClient(Registry registry) {
+        this.registry = registry;
+    }
+
+    /// The latest version of each subject.
+    public List<SubjectVersion> latest(boolean withDeleted) {
+        return ask("GET", "/schemas?latestOnly=true&subjectPrefix=" + encoded(SubjectNames.ANY_CONTEXT) + "&deleted="
+                + withDeleted, null, answer -> list(answer, each -> SubjectVersion.of(JsonFields.of(each))));
+    }
+
+    public List<Integer> versions(String subject, boolean withDeleted) {
+        return ask("GET", path(subject) + "/versions?deleted=" + withDeleted, null,
+                answer -> list(answer, each -> ((BigDecimal) each).intValue()));
+    }
+
+    /// @param version a number, which may be that of a deleted one, or [#LATEST]
+    public SubjectVersion version(String subject, String version) {
+        return ask("GET", path(subject) + "/versions/" + encoded(version) + "?deleted=" + !version.equals(LATEST), null,
+                answer -> SubjectVersion.of(JsonFields.of(answer)));
+    }
+
+    /// @param subject under which it is likely to stand, by which its context is found; empty if none is known
+    public SchemaDefinition byId(int id, String subject) {
+        try {
+            return ask("GET", "/schemas/ids/" + id + (subject.isEmpty() ? "" : "?subject=" + encoded(subject)), null,
+                    answer -> SchemaDefinition.of(JsonFields.of(answer)));
+        } catch (RegistryError e) {
+            // Other registries find it only if it does stand there.
+            if (e.status() != RegistryError.NO_PATH || subject.isEmpty() || registry instanceof LocalRegistry) throw e;
+            return byId(id, "");
+        }
+    }
+
+    /// With all that it refers to.
+    public ParsedSchema parse(SchemaDefinition definition, String context) {
+        return cache.parse(definition, context, (subject, number) -> version(subject, number.toString()));
+    }
+
+    /// @param more such as the `id` of an import
+    /// @return the version that it is, be it from before
+    public SubjectVersion register(String subject, SchemaDefinition definition, boolean normalize,
+            Map<String, Object> more) {
+        Map<String, Object> body = definition.into(PlainJson.object());
+        body.putAll(more);
+        ask("POST", path(subject) + "/versions?normalize=" + normalize, body, JsonFields::of);
+        return ask("POST", path(subject) + "?normalize=" + normalize, body,
+                answer -> SubjectVersion.of(JsonFields.of(answer)));
+    }
+
+    /// Why it could not be registered; empty if it could.
+    public List<String> conflicts(String subject, SchemaDefinition definition) {
+        return ask("POST", "/compatibility" + path(subject) + "/versions?verbose=true",
+                definition.into(PlainJson.object()), answer -> {
+                    JsonFields verdict = JsonFields.of(answer);
+                    if (verdict.flag("is_compatible")) return List.of();
+                    List<String> messages = list(verdict.all().getOrDefault("messages", List.of()), String::valueOf);
+                    return messages.isEmpty() ? List.of("the registry does not say why") : messages;
+                });
+    }
+
+    /// @param version null for all
+    /// @return those that went
+    public List<Integer> delete(String subject, String version, boolean permanent) {
+        return ask("DELETE", path(subject) + (version == null ? "" : "/versions/" + encoded(version)) + "?permanent="
+                + permanent, null, answer -> list(version == null ? answer : List.of(answer),
+                        each -> ((BigDecimal) each).intValue()));
+    }
+
+    /// In effect.
+    public String level(String scope) {
+        return ask("GET", "/config" + below(scope) + "?defaultToGlobal=true", null,
+                answer -> JsonFields.of(answer).text(SubjectSettings.LEVEL));
+    }
+
+    /// @param level null for that of the wider scope
+    public void setLevel(String scope, String level) {
+        ask(level == null ? "DELETE" : "PUT", "/config" + below(scope),
+                level == null ? null : Map.of(SubjectSettings.WANTED_LEVEL, level), answer -> answer);
+    }
+
+    /// In effect.
+    public String mode(String scope) {
+        return ask("GET", "/mode" + below(scope) + "?defaultToGlobal=true", null,
+                answer -> JsonFields.of(answer).text("mode"));
+    }
+
+    /// @param mode null for that of the wider scope
+    public void setMode(String scope, String mode, boolean force) {
+        ask(mode == null ? "DELETE" : "PUT", "/mode" + below(scope) + "?force=" + force,
+                mode == null ? null : Map.of("mode", mode), answer -> answer);
+    }
+
+    private static String path(String subject) {
+        if (subject.isEmpty()) throw new RegistryError(RegistryError.INVALID_SUBJECT, "the name of a subject is empty");
+        return "/subjects" + below(subject);
+    }
+
+    private static String below(String scope) {
+        return scope.isEmpty() ? "" : "/" + encoded(scope);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private static <T> List<T> list(Object answer, Function<Object, T> each) {
+        return ((List<?>) answer).stream().map(each).toList();
+    }
+
+    /// @param body null for none
+    private <T> T ask(String method, String target, Object body, Function<Object, T> reading) {
+        RestResponse response = registry.ask(new RestRequest(method, target, _ -> null,
+                body == null ? "" : PlainJson.write(body)));
+        try {
+            if (response.status() == 200) return reading.apply(PlainJson.read(response.body()));
+            JsonFields error = JsonFields.read(response.body());
+            throw new RegistryError(error.number("error_code"), error.text("message"));
+        } catch (IllegalArgumentException | ClassCastException e) {
+            boolean isDenied = response.status() == 401 || response.status() == 403;
+            throw new RegistryError(isDenied ? RegistryError.NOT_LOGGED_IN : RegistryError.STORE_FAILED,
+                    "the answer, with the status " + response.status() + ", is not that of a schema registry");
+        }
+    }
+}

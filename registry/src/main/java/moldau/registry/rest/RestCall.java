@@ -1,0 +1,203 @@
+package moldau.registry.rest;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.JsonFields;
+import moldau.registry.rule.Candidate;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.SchemaCache;
+import moldau.registry.rule.SubjectSettings;
+import moldau.registry.store.Ruling;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaStore;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
+
+/// One request while it is answered: what it says, who may do what, and the subjects that it is answered from.
+final class RestCall {
+    private static final String LATEST = "latest";
+
+    final RestRequest request;
+    final SubjectRights rights;
+    /// Decoded, without what stands before the paths of Confluent's API.
+    final List<String> path = new ArrayList<>();
+    private final SchemaStore store;
+    private final SchemaCache cache;
+    private final Map<String, String> query = new HashMap<>();
+    /// That which the path begins with, or the usual one.
+    private String context = SubjectNames.USUAL_CONTEXT;
+    private Subjects subjects;
+    private RuntimeException unread;
+
+    RestCall(RestRequest request, SchemaStore store, SchemaCache cache, SubjectRights rights) {
+        this.request = request;
+        this.store = store;
+        this.cache = cache;
+        this.rights = rights;
+        String[] halves = request.target().split("\\?", 2);
+        // A plus is a plus in a path.
+        for (String each : halves[0].split("/")) if (!each.isEmpty()) path.add(decoded(each.replace("+", "%2B")));
+        for (String each : halves.length < 2 ? new String[0] : halves[1].split("&")) {
+            String[] pair = each.split("=", 2);
+            query.putIfAbsent(decoded(pair[0]), pair.length < 2 ? "" : decoded(pair[1]));
+        }
+        if (path.size() > 3 && path.subList(0, 2).equals(List.of("apis", "ccompat"))) path.subList(0, 3).clear();
+        if (path.size() > 2 && path.getFirst().equals("contexts")) {
+            context = contextNamed(path.get(1));
+            path.subList(0, 2).clear();
+        }
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+
+    /// With the dot or without, between colons or not.
+    static String contextNamed(String name) {
+        return "." + name.replace(":", "").replaceFirst("^\\.", "");
+    }
+
+    /// While the topic cannot be read, those that were known last.
+    Subjects subjects() {
+        if (subjects != null) return subjects;
+        try {
+            subjects = store.current();
+        } catch (Refused | Unreachable e) {
+            if (store.known() == Subjects.NONE) throw e;
+            unread = e;
+            subjects = store.known();
+        }
+        return subjects;
+    }
+
+    /// Why the subjects may be out of date; null if they are not.
+    RuntimeException unread() {
+        return unread;
+    }
+
+    <T> T change(Function<Subjects, Ruling<T>> decide) {
+        return store.change(now -> {
+            subjects = now;
+            unread = null;
+            return decide.apply(now);
+        });
+    }
+
+    String query(String name, String otherwise) {
+        return query.getOrDefault(name, otherwise);
+    }
+
+    boolean flag(String name) {
+        return query(name, "").equalsIgnoreCase("true");
+    }
+
+    /// What `offset` and `limit` leave.
+    <T> List<T> page(Stream<T> all) {
+        long limit = Long.parseLong(query("limit", "-1"));
+        return all.skip(Math.max(0, Long.parseLong(query("offset", "0")))).limit(limit < 0 ? Long.MAX_VALUE : limit)
+                .toList();
+    }
+
+    JsonFields body() {
+        return JsonFields.read(request.body());
+    }
+
+    /// In the context of the path, unless it names its own.
+    String qualified(String subject) {
+        return SubjectNames.in(context, subject);
+    }
+
+    /// Of the subjects that are asked for; without one, those of the path's context, or of all.
+    String prefix() {
+        String prefix = query("subjectPrefix", SubjectNames.ANY_CONTEXT);
+        if (!prefix.startsWith(SubjectNames.ANY_CONTEXT)) return qualified(prefix);
+        return context.equals(SubjectNames.USUAL_CONTEXT) ? prefix
+                : qualified(prefix.substring(SubjectNames.ANY_CONTEXT.length()));
+    }
+
+    /// The subject that a name stands for, if the caller may read it.
+    String subject(String name) {
+        String subject = SubjectSettings.unaliased(subjects(), qualified(name));
+        rights.checkRead(subjects(), subject);
+        return subject;
+    }
+
+    /// @param number or `latest`
+    SubjectVersion version(String subject, String number, boolean withDeleted) {
+        boolean isLatest = isLatest(number);
+        if (!isLatest && !(number.matches("\\d{1,10}") && Long.parseLong(number) > 0
+                && Long.parseLong(number) <= Integer.MAX_VALUE)) {
+            throw new RegistryError(RegistryError.INVALID_VERSION, "a version is a number from 1 on, or " + LATEST
+                    + ", not '" + number + "'");
+        }
+        SubjectVersion latest = subjects().latest(subject, withDeleted);
+        if (latest == null) throw RegistryError.noSubject(subject);
+        SubjectVersion found = isLatest ? latest : subjects().version(subject, Integer.parseInt(number));
+        if (found != null && (withDeleted || !found.isDeleted())) return found;
+        throw new RegistryError(RegistryError.NO_VERSION, "'" + subject + "' has no version " + number);
+    }
+
+    static boolean isLatest(String version) {
+        return version.equalsIgnoreCase(LATEST) || version.equals("-1");
+    }
+
+    /// The versions that have an id and that the caller may read. The query's `subject` says in which context; if that
+    /// has no such id and was not named, it is another that has it under this subject.
+    List<SubjectVersion> withId(String text) {
+        int id = text.matches("\\d{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE ? Integer.parseInt(text) : -1;
+        String subject = qualified(query("subject", ""));
+        List<SubjectVersion> found = subjects().withId(SubjectNames.context(subject), id);
+        if (!subject.isEmpty() && !subject.startsWith(":.")
+                && found.stream().noneMatch(each -> each.subject().equals(subject))) {
+            found = subjects().contexts().stream().map(each -> subjects().withId(each, id))
+                    .filter(all -> all.stream().anyMatch(each -> SubjectNames.bare(each.subject()).equals(subject)))
+                    .findFirst().orElse(found);
+        }
+        if (found.isEmpty()) throw new RegistryError(RegistryError.NO_SCHEMA, "no schema has the id " + text);
+        List<SubjectVersion> readable = rights.readable(subjects(), found, SubjectVersion::subject);
+        if (readable.isEmpty()) throw SubjectRights.forbidden("read the schema " + id, "read");
+        return readable;
+    }
+
+    ParsedSchema parsed(SubjectVersion version) {
+        return cache.parse(version.definition(), version.context(), subjects()::version);
+    }
+
+    Candidate candidate(String subject, SchemaDefinition sent, boolean normalize) {
+        // What a schema refers to can be read by whoever reads the schema.
+        for (SchemaDefinition.Use each : sent.references()) {
+            rights.checkRead(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
+        }
+        return new Candidate(subjects(), cache, subject, sent, normalize);
+    }
+
+    /// What is there already takes neither a leader nor the right to write.
+    SubjectVersion register(String subject, SchemaDefinition sent, boolean normalize, int id, int version) {
+        if (id == Candidate.NEXT && version == Candidate.NEXT) {
+            SubjectVersion existing = existing(subject, sent, normalize);
+            if (existing != null) return existing;
+        }
+        rights.checkRegister(subject, id != Candidate.NEXT);
+        return change(_ -> candidate(subject, sent, normalize).register(id, version));
+    }
+
+    private SubjectVersion existing(String subject, SchemaDefinition sent, boolean normalize) {
+        try {
+            return candidate(subject, sent, normalize).existing(false);
+        } catch (RegistryError e) {
+            // A reference may be newer than what is known here.
+            if (unread == null) throw e;
+            return null;
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package moldau.registry.rest;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import moldau.client.Admin;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaStore;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
+
+/// What the caller of one request may do, by the cluster's rules for topics: with all subjects what he may do with
+/// `_schemas`, and with `orders-key` and `orders-value` what he may do with `orders`. A broker is asked, in his name.
+final class SubjectRights {
+    private static final Pattern OF_TOPIC = Pattern.compile("([\\w.-]{1,249})-(key|value)");
+
+    /// Null where the brokers judge by themselves, since the topic is read and written in the caller's name.
+    private final Supplier<Admin> caller;
+    /// A bit for each operation, by topic.
+    private final Map<String, Integer> operations = new HashMap<>();
+
+    SubjectRights(Supplier<Admin> caller) {
+        this.caller = caller;
+    }
+
+    private void learn(Collection<String> subjects) {
+        List<MetadataRequest.Topic> topics = Stream.concat(Stream.of(SchemaStore.TOPIC),
+                        subjects.stream().map(SubjectRights::topic))
+                .filter(each -> each != null && !operations.containsKey(each)).distinct()
+                .map(MetadataRequest.Topic.DEFAULT::withName).toList();
+        if (topics.isEmpty()) return;
+        MetadataRequest request = MetadataRequest.DEFAULT.withTopics(topics).withAllowAutoTopicCreation(false)
+                .withIncludeTopicAuthorizedOperations(true);
+        for (MetadataResponse.Topic each : caller.get().links().askAny(request, MetadataResponse.class).topics()) {
+            operations.put(each.name(), Math.max(0, each.topicAuthorizedOperations()));
+        }
+    }
+
+    /// Null if the subject is of no topic.
+    private static String topic(String subject) {
+        Matcher name = OF_TOPIC.matcher(subject);
+        return name.matches() ? name.group(1) : null;
+    }
+
+    private boolean may(String subject, AclOperation withAll, AclOperation withTopic) {
+        if (caller == null) return true;
+        learn(List.of(subject));
+        return has(SchemaStore.TOPIC, withAll) || has(topic(subject), withTopic);
+    }
+
+    private boolean has(String topic, AclOperation operation) {
+        return (operations.getOrDefault(topic, 0) & 1 << operation.code()) != 0;
+    }
+
+    private boolean uses(String subject) {
+        return may(subject, AclOperation.READ, AclOperation.READ) || mayRegister(subject);
+    }
+
+    boolean mayRegister(String subject) {
+        return may(subject, AclOperation.WRITE, AclOperation.WRITE);
+    }
+
+    /// Those of some things whose subjects the caller may read: which he uses, and what those refer to.
+    <T> List<T> readable(Subjects subjects, List<T> all, Function<T, String> subject) {
+        if (uses(SubjectNames.ALL)) return all;
+        learn(all.stream().map(subject).toList());
+        if (all.stream().map(subject).allMatch(this::uses)) return all;
+        Set<String> referred = referred(subjects);
+        return all.stream().filter(each -> uses(subject.apply(each)) || referred.contains(subject.apply(each)))
+                .toList();
+    }
+
+    private Set<String> referred(Subjects subjects) {
+        List<SubjectVersion> referring = subjects.all().filter(each -> !each.definition().references().isEmpty())
+                .toList();
+        learn(referring.stream().map(SubjectVersion::subject).toList());
+        var left = new ArrayDeque<>(referring.stream().filter(each -> uses(each.subject())).toList());
+        var referred = new HashSet<String>();
+        while (!left.isEmpty()) {
+            SubjectVersion user = left.poll();
+            for (SchemaDefinition.Use each : user.definition().references()) {
+                String subject = SubjectNames.in(user.context(), each.subject());
+                if (referred.add(subject)) left.addAll(subjects.versions(subject, true));
+            }
+        }
+        return referred;
+    }
+
+    void checkRead(Subjects subjects, String subject) {
+        if (readable(subjects, List.of(subject), Objects::toString).isEmpty()) {
+            throw forbidden("read '" + subject + "'", "read");
+        }
+    }
+
+    /// @param isImport who chooses an id reaches beyond the subject
+    void checkRegister(String subject, boolean isImport) {
+        if (isImport) checkManage(SubjectNames.ALL);
+        if (!mayRegister(subject)) throw forbidden("register under '" + subject + "'", "write");
+    }
+
+    /// To delete, and to set configs and modes.
+    void checkManage(String scope) {
+        if (may(scope, AclOperation.WRITE, AclOperation.ALTER_CONFIGS)) return;
+        throw new RegistryError(RegistryError.FORBIDDEN, "you may not change this: it takes the right to write the"
+                + " topic " + SchemaStore.TOPIC + (topic(scope) == null ? "" : ", or to alter the configs of "
+                + topic(scope)));
+    }
+
+    static RegistryError forbidden(String what, String right) {
+        return new RegistryError(RegistryError.FORBIDDEN, "you may not " + what + ": it takes the right to " + right
+                + " the topic that the subject is named after, or the topic " + SchemaStore.TOPIC);
+    }
+}

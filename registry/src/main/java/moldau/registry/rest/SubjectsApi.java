@@ -1,0 +1,168 @@
+package moldau.registry.rest;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import moldau.registry.format.SchemaType;
+import moldau.registry.json.JsonFields;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rule.Candidate;
+import moldau.registry.rule.Deletions;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+
+/// Of Confluent's API: `/subjects`, `/schemas` and `/compatibility`.
+final class SubjectsApi {
+    private static final String DELETED = "deleted";
+    private static final String NORMALIZE = "normalize";
+    private static final String PERMANENT = "permanent";
+
+    private SubjectsApi() {}
+
+    static void answerOn(RestRoutes routes) {
+        routes.on("GET subjects", SubjectsApi::names)
+                .on("POST subjects/*", SubjectsApi::lookUp)
+                .on("DELETE subjects/*", SubjectsApi::deleteSubject)
+                .on("GET subjects/*/versions", SubjectsApi::versions)
+                .on("POST subjects/*/versions", SubjectsApi::register)
+                .on("GET subjects/*/versions/*", call -> json(call, version(call)))
+                .on("DELETE subjects/*/versions/*", SubjectsApi::deleteVersion)
+                .on("GET subjects/*/versions/*/schema", call -> RestResponse.text(text(call, version(call))))
+                .on("GET subjects/*/versions/*/referencedby", SubjectsApi::referringIds)
+                .on("GET schemas", SubjectsApi::schemas)
+                .on("GET schemas/types", _ -> List.of(SchemaType.values()))
+                .on("GET schemas/ids/*", SubjectsApi::byId)
+                .on("GET schemas/ids/*/schema", call -> RestResponse.text(text(call, withId(call).getFirst())))
+                .on("GET schemas/ids/*/subjects", call -> call.page(listed(call, withId(call).stream())
+                        .map(SubjectVersion::subject).distinct()))
+                .on("GET schemas/ids/*/versions", call -> call.page(listed(call, withId(call).stream())
+                        .map(each -> PlainJson.object("subject", each.subject(), "version", each.version()))))
+                .on("POST compatibility/subjects/*/versions", SubjectsApi::compatibility)
+                .on("POST compatibility/subjects/*/versions/*", SubjectsApi::compatibility);
+    }
+
+    private static Stream<SubjectVersion> listed(RestCall call, Stream<SubjectVersion> all) {
+        return all.filter(each -> call.flag("deletedOnly") ? each.isDeleted() : call.flag(DELETED)
+                || !each.isDeleted());
+    }
+
+    private static List<String> readableNames(RestCall call) {
+        String prefix = call.prefix();
+        List<String> names = call.subjects().names(call.flag(DELETED) || call.flag("deletedOnly")).stream()
+                .filter(each -> SubjectNames.hasPrefix(each, prefix)).toList();
+        return call.rights.readable(call.subjects(), names, Objects::toString);
+    }
+
+    private static Object names(RestCall call) {
+        return call.page(readableNames(call).stream()
+                .filter(each -> !call.flag("deletedOnly") || call.subjects().latest(each, false) == null));
+    }
+
+    private static Object schemas(RestCall call) {
+        return call.page(readableNames(call).stream().flatMap(subject -> {
+            List<SubjectVersion> versions = call.subjects().versions(subject, call.flag(DELETED));
+            return versions.stream().skip(call.flag("latestOnly") ? Math.max(0, versions.size() - 1) : 0);
+        }).map(each -> json(call, each)));
+    }
+
+    private static Object versions(RestCall call) {
+        String subject = call.subject(call.path.get(1));
+        List<Integer> numbers = listed(call, call.subjects().versions(subject, true).stream())
+                .map(SubjectVersion::version).toList();
+        if (numbers.isEmpty()) throw RegistryError.noSubject(subject);
+        return call.page(numbers.stream());
+    }
+
+    private static SubjectVersion version(RestCall call) {
+        return call.version(call.subject(call.path.get(1)), call.path.get(3), call.flag(DELETED));
+    }
+
+    private static List<SubjectVersion> withId(RestCall call) {
+        return call.withId(call.path.get(2));
+    }
+
+    private static Object byId(RestCall call) {
+        SubjectVersion found = withId(call).getFirst();
+        Map<String, Object> json = found.definition().withText(text(call, found)).into(PlainJson.object());
+        if (call.flag("fetchMaxId")) json.put("maxId", call.subjects().highestIds().get(found.context()));
+        return json;
+    }
+
+    private static Map<String, Object> json(RestCall call, SubjectVersion version) {
+        Map<String, Object> json = version.json();
+        json.put("schema", text(call, version));
+        if (version.isDeleted()) json.put(DELETED, true);
+        return json;
+    }
+
+    private static String text(RestCall call, SubjectVersion version) {
+        String format = call.query("format", "");
+        String formatted = format.isEmpty() ? null : call.parsed(version).formatted(format);
+        return formatted == null ? version.definition().text() : formatted;
+    }
+
+    private static Object referringIds(RestCall call) {
+        SubjectVersion used = call.version(call.subject(call.path.get(1)), call.path.get(3), true);
+        return call.page(call.subjects().all().filter(each -> !each.isDeleted() && each.refersTo(used))
+                .map(SubjectVersion::id).distinct().sorted());
+    }
+
+    private static SchemaDefinition sent(JsonFields body) {
+        try {
+            return SchemaDefinition.of(body);
+        } catch (IllegalArgumentException e) {
+            throw new RegistryError(RegistryError.INVALID_SCHEMA, e.getMessage()
+                    + ": expected such as {\"schemaType\": \"AVRO\", \"schema\": \"the schema as one string\"}");
+        }
+    }
+
+    private static Object register(RestCall call) {
+        JsonFields body = call.body();
+        return Map.of("id", call.register(call.subject(call.path.get(1)), sent(body), call.flag(NORMALIZE),
+                chosen(body, "id"), chosen(body, "version")).id());
+    }
+
+    /// Clients send -1 or 0 for what they leave to the registry.
+    private static int chosen(JsonFields body, String name) {
+        return body.number(name, 0) > 0 ? body.number(name) : Candidate.NEXT;
+    }
+
+    private static Object lookUp(RestCall call) {
+        String subject = call.subject(call.path.get(1));
+        if (call.subjects().latest(subject, call.flag(DELETED)) == null) throw RegistryError.noSubject(subject);
+        SubjectVersion found = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE))
+                .existing(call.flag(DELETED));
+        if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA, "'" + subject + "' has no such schema");
+        return json(call, found);
+    }
+
+    /// A subject without versions takes any schema, unless one is asked for by its number.
+    private static Object compatibility(RestCall call) {
+        String subject = call.subject(call.path.get(2));
+        Candidate candidate = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE));
+        boolean withAll = call.path.size() == 4
+                || RestCall.isLatest(call.path.get(4)) && call.subjects().latest(subject, false) == null;
+        List<String> conflicts = withAll ? candidate.conflicts()
+                : candidate.conflicts(List.of(call.version(subject, call.path.get(4), false)));
+        return PlainJson.object("is_compatible", conflicts.isEmpty(), "messages",
+                call.flag("verbose") ? conflicts : null);
+    }
+
+    private static Object deleteSubject(RestCall call) {
+        String subject = call.subject(call.path.get(1));
+        call.rights.checkManage(subject);
+        return call.change(now -> Deletions.subject(now, subject, call.flag(PERMANENT)));
+    }
+
+    private static Object deleteVersion(RestCall call) {
+        String subject = call.subject(call.path.get(1));
+        call.rights.checkManage(subject);
+        String number = call.path.get(3);
+        boolean permanent = call.flag(PERMANENT);
+        return call.change(now -> Deletions.version(now,
+                call.version(subject, number, permanent || !RestCall.isLatest(number)), permanent));
+    }
+}

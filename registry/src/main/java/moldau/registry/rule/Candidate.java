@@ -1,0 +1,235 @@
+package moldau.registry.rule;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import moldau.base.Printable;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.JsonFields;
+import moldau.registry.store.Ruling;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
+
+/// A schema that somebody brings to a subject: whether it is there already, whether it fits, and what it becomes.
+public final class Candidate {
+    /// For an id or a version: the registry chooses.
+    public static final int NEXT = -1;
+
+    /// Characters of all schemas, which every node that is asked holds in its heap.
+    private static final long SIZE_MAX = 64 << 20;
+    private static final int SUBJECT_CHARS_MAX = 1_000;
+    private static final int REASONS_MAX = 20;
+
+    private final Subjects subjects;
+    private final SchemaCache cache;
+    private final String subject;
+    private final String context;
+    private final boolean normalize;
+    private final SchemaDefinition sent;
+    /// Null until it is needed: a serializer mostly sends just the text that is kept.
+    private ParsedSchema parsed;
+
+    /// @param normalize also if the subject's config does not ask for it
+    public Candidate(Subjects subjects, SchemaCache cache, String subject, SchemaDefinition sent, boolean normalize) {
+        this.subjects = subjects;
+        this.cache = cache;
+        this.subject = subject;
+        this.context = SubjectNames.context(subject);
+        this.normalize = normalize || SubjectSettings.normalizes(subjects, subject);
+        this.sent = new SchemaDefinition(sent.type().toUpperCase(Locale.ROOT), sent.text(),
+                ordered(sent.references().stream().map(this::pinned).toList()), sent.metadata(), sent.ruleSet());
+    }
+
+    /// A reference to the latest version is one to that which is the latest now.
+    private SchemaDefinition.Use pinned(SchemaDefinition.Use reference) {
+        if (reference.version() != NEXT) return reference;
+        SubjectVersion latest = subjects.latest(SubjectNames.in(context, reference.subject()), false);
+        if (latest == null) throw SchemaCache.missing(reference);
+        return new SchemaDefinition.Use(reference.name(), reference.subject(), latest.version());
+    }
+
+    private List<SchemaDefinition.Use> ordered(List<SchemaDefinition.Use> references) {
+        return normalize ? references.stream().sorted(Comparator.comparing(SchemaDefinition.Use::name)).toList()
+                : references;
+    }
+
+    private ParsedSchema parsed() {
+        if (parsed == null) parsed = cache.parse(sent, context, subjects::version);
+        return parsed;
+    }
+
+    /// The newest version of the subject that is this schema; null if none is.
+    public SubjectVersion existing(boolean withDeleted) {
+        List<SubjectVersion> alike = subjects.versions(subject, withDeleted).reversed().stream()
+                .filter(each -> isAlike(each.definition())).toList();
+        for (SubjectVersion each : alike) if (each.definition().text().equals(sent.text())) return each;
+        // The registry that wrote a version may have printed it otherwise than we do.
+        String identity = parsed().identity(normalize);
+        for (SubjectVersion each : alike) if (identity.equals(identity(each))) return each;
+        return null;
+    }
+
+    /// In all but the text. Who sends no metadata or rules means whichever there are.
+    private boolean isAlike(SchemaDefinition other) {
+        return sent.type().equals(other.type()) && sent.references().equals(ordered(other.references()))
+                && (sent.metadata() == null || sent.metadata().equals(other.metadata()))
+                && (sent.ruleSet() == null || sent.ruleSet().equals(other.ruleSet()));
+    }
+
+    /// Null if it cannot be parsed, which must not stand in the way of others.
+    private String identity(SubjectVersion version) {
+        try {
+            return cache.parse(version.definition(), context, subjects::version).identity(normalize);
+        } catch (RegistryError e) {
+            return null;
+        }
+    }
+
+    /// Why it may not be the next version, by the subject's level; empty if it may.
+    public List<String> conflicts() {
+        String group = SubjectSettings.config(subjects, subject).text(SubjectSettings.GROUP, null);
+        List<SubjectVersion> before = subjects.versions(subject, false).reversed().stream()
+                .filter(each -> group == null
+                        || Objects.equals(property(each.definition(), group), property(inherited(), group)))
+                .limit(SubjectSettings.level(subjects, subject).isTransitive() ? Long.MAX_VALUE : 1).toList();
+        return conflicts(before);
+    }
+
+    private static Object property(SchemaDefinition definition, String name) {
+        return definition.metadata() == null ? null
+                : JsonFields.of(definition.metadata()).object("properties").all().get(name);
+    }
+
+    /// As above, with these versions only.
+    public List<String> conflicts(List<SubjectVersion> versions) {
+        try {
+            parsed().checkNew();
+        } catch (IllegalArgumentException e) {
+            throw SchemaCache.invalid(sent, e);
+        }
+        CompatibilityLevel level = SubjectSettings.level(subjects, subject);
+        var reasons = new ArrayList<String>();
+        for (SubjectVersion each : versions) {
+            if (level != CompatibilityLevel.NONE && reasons.isEmpty()) conflicts(each, level, reasons);
+        }
+        return reasons.stream().limit(REASONS_MAX).toList();
+    }
+
+    private void conflicts(SubjectVersion version, CompatibilityLevel level, List<String> into) {
+        String name = "version " + version.version();
+        if (!version.definition().type().equals(sent.type())) {
+            into.add(name + " is of the type " + version.definition().type());
+            return;
+        }
+        ParsedSchema old;
+        try {
+            old = cache.parse(version.definition(), context, subjects::version);
+        } catch (RegistryError e) {
+            into.add(name + " cannot be compared: " + e.getMessage());
+            return;
+        }
+        if (level.isBackward()) {
+            parsed().whyUnreadable(old).forEach(why -> into.add("it cannot read what " + name + " writes: " + why));
+        }
+        if (level.isForward()) {
+            old.whyUnreadable(parsed()).forEach(why -> into.add(name + " cannot read what it writes: " + why));
+        }
+    }
+
+    /// Metadata and rules go on from version to version until others are sent.
+    private SchemaDefinition inherited() {
+        SubjectVersion latest = subjects.latest(subject, false);
+        if (latest == null) return sent;
+        return new SchemaDefinition(sent.type(), sent.text(), sent.references(),
+                sent.metadata() == null ? latest.definition().metadata() : sent.metadata(),
+                sent.ruleSet() == null ? latest.definition().ruleSet() : sent.ruleSet());
+    }
+
+    /// @param id [#NEXT] but in an import
+    /// @param version [#NEXT], or the one that it is to be
+    /// @return the version that it is, be it from before
+    public Ruling<SubjectVersion> register(int id, int version) {
+        checkName(subject);
+        SubjectVersion existing = existing(false);
+        if (existing != null && (id == NEXT || id == existing.id())
+                && (version == NEXT || version == existing.version())) {
+            return new Ruling<>(List.of(), existing);
+        }
+        SubjectSettings.checkWritable(subjects, subject);
+        boolean isImport = SubjectSettings.mode(subjects, subject) == RegistryMode.IMPORT;
+        if (isImport == (id == NEXT)) {
+            throw new RegistryError(RegistryError.NOT_PERMITTED, isImport
+                    ? "'" + subject + "' is in the mode IMPORT, in which a schema brings its id"
+                    : "a schema brings its id only in the mode IMPORT");
+        }
+        if (subjects.size() + sent.text().length() > SIZE_MAX) {
+            throw new RegistryError(RegistryError.TOO_LARGE, "the registry holds " + (SIZE_MAX >> 20)
+                    + " MB of schemas and no more: delete some permanently");
+        }
+        SubjectVersion last = subjects.latest(subject, true);
+        int next = last == null ? 1 : after(last.version());
+        SubjectVersion made = isImport ? imported(id, version == NEXT ? next : version) : judged(version, next);
+        var records = new ArrayList<SchemaRecord>();
+        if (!subjects.contexts().contains(context)) records.add(SchemaRecord.context(context));
+        records.add(SchemaRecord.of(made));
+        return new Ruling<>(records, made);
+    }
+
+    private static void checkName(String subject) {
+        boolean isName = !SubjectNames.bare(subject).isEmpty() && subject.length() <= SUBJECT_CHARS_MAX
+                && !subject.startsWith(SubjectNames.ANY_CONTEXT) && subject.chars().noneMatch(Character::isISOControl);
+        if (isName) return;
+        throw new RegistryError(RegistryError.INVALID_SUBJECT,
+                "'" + Printable.of(subject) + "' is no name of a subject:"
+                + " that has 1 to " + SUBJECT_CHARS_MAX + " characters that can be printed");
+    }
+
+    private SubjectVersion judged(int version, int next) {
+        if (version != NEXT && version != next) {
+            throw new RegistryError(RegistryError.INVALID_SCHEMA, "the next version of '" + subject + "' is " + next
+                    + ", not " + version);
+        }
+        for (SchemaDefinition.Use each : sent.references()) {
+            SubjectVersion used = subjects.version(SubjectNames.in(context, each.subject()), each.version());
+            if (used == null || used.isDeleted()) throw SchemaCache.missing(each);
+        }
+        List<String> conflicts = conflicts();
+        if (!conflicts.isEmpty()) {
+            throw new RegistryError(RegistryError.INCOMPATIBLE, "the schema is incompatible with '" + subject
+                    + "', whose level is " + SubjectSettings.level(subjects, subject) + ": "
+                    + String.join("; ", conflicts));
+        }
+        SchemaDefinition kept = inherited().withText(parsed().text(normalize));
+        // One schema has one id, under whichever subjects of a context it stands.
+        int id = subjects.all().filter(each -> each.definition().equals(kept) && each.context().equals(context))
+                .map(SubjectVersion::id).findFirst()
+                .orElseGet(() -> after(subjects.highestIds().getOrDefault(context, 0)));
+        return new SubjectVersion(subject, next, id, kept, false);
+    }
+
+    private static int after(int number) {
+        if (number < Integer.MAX_VALUE) return number + 1;
+        throw new RegistryError(RegistryError.NOT_PERMITTED, "an import has used up the numbers: take another context");
+    }
+
+    private SubjectVersion imported(int id, int version) {
+        SchemaDefinition kept = sent.withText(parsed().text(normalize));
+        for (SubjectVersion other : subjects.withId(context, id)) {
+            if (!isAlike(other.definition()) || !parsed().identity(normalize).equals(identity(other))) {
+                throw new RegistryError(RegistryError.NOT_PERMITTED, "the id " + id + " is that of another schema");
+            }
+            kept = other.definition();
+        }
+        SubjectVersion there = subjects.version(subject, version);
+        if (there != null && there.id() != id) {
+            throw new RegistryError(RegistryError.OTHER_ID, "version " + version + " of '" + subject + "' has the id "
+                    + there.id());
+        }
+        return new SubjectVersion(subject, version, id, kept, false);
+    }
+}

@@ -1,0 +1,90 @@
+package moldau.registry.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.registry.store.Ruling;
+import moldau.registry.store.SchemaRecord;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
+
+/// Deleting takes two steps. After the soft one a version is not listed and records of its id are still read; the
+/// permanent one takes it out of the topic.
+public final class Deletions {
+    private Deletions() {}
+
+    /// @return the versions that went
+    public static Ruling<List<Integer>> subject(Subjects subjects, String subject, boolean permanent) {
+        List<SubjectVersion> all = subjects.versions(subject, true);
+        List<SubjectVersion> live = subjects.versions(subject, false);
+        if (all.isEmpty()) throw RegistryError.noSubject(subject);
+        if (permanent != live.isEmpty()) {
+            throw wrongStep(permanent ? RegistryError.SUBJECT_NOT_DELETED : RegistryError.SUBJECT_DELETED,
+                    "'" + subject + "'", permanent);
+        }
+        List<SubjectVersion> going = permanent ? all : live;
+        check(subjects, going, permanent);
+        // Up to the last of all, since compaction keeps only the newest such record.
+        List<SchemaRecord> records = permanent ? erased(subjects, going)
+                : new ArrayList<>(List.of(SchemaRecord.deletion(subject, all.getLast().version())));
+        if (!permanent) forgetSettings(subjects, subject, records);
+        return new Ruling<>(records, going.stream().map(SubjectVersion::version).toList());
+    }
+
+    public static Ruling<Integer> version(Subjects subjects, SubjectVersion version, boolean permanent) {
+        if (permanent != version.isDeleted()) {
+            throw wrongStep(permanent ? RegistryError.VERSION_NOT_DELETED : RegistryError.VERSION_DELETED,
+                    named(version), permanent);
+        }
+        check(subjects, List.of(version), permanent);
+        List<SchemaRecord> records = permanent ? erased(subjects, List.of(version))
+                : new ArrayList<>(List.of(SchemaRecord.of(version.deleted())));
+        if (!permanent && subjects.versions(version.subject(), false).size() == 1) {
+            forgetSettings(subjects, version.subject(), records);
+        }
+        return new Ruling<>(records, version.version());
+    }
+
+    public static Ruling<String> context(Subjects subjects, String context) {
+        if (context.equals(SubjectNames.USUAL_CONTEXT) || subjects.all().anyMatch(it -> it.context().equals(context))) {
+            throw new RegistryError(RegistryError.CONTEXT_NOT_EMPTY, "the context '" + context + "' is in use");
+        }
+        boolean isThere = subjects.contexts().contains(context);
+        return new Ruling<>(isThere ? subjects.tombstones(SchemaRecord.contextKey(context)) : List.of(), context);
+    }
+
+    private static RegistryError wrongStep(int code, String what, boolean permanent) {
+        return new RegistryError(code, what + (permanent ? " is in use: delete it softly first"
+                : " is deleted softly already: what is left is to delete it permanently"));
+    }
+
+    /// A version that is deleted softly still needs its references for its records to be read.
+    private static void check(Subjects subjects, List<SubjectVersion> going, boolean permanent) {
+        SubjectSettings.checkWritable(subjects, going.getFirst().subject());
+        subjects.all().filter(each -> (permanent || !each.isDeleted()) && !each.definition().references().isEmpty()
+                && !going.contains(each)).forEach(user -> {
+                    for (SubjectVersion each : going) {
+                        if (!user.refersTo(each)) continue;
+                        throw new RegistryError(RegistryError.REFERRED_TO, named(user) + " refers to " + named(each)
+                                + ": delete that first" + (user.isDeleted() ? ", permanently" : ""));
+                    }
+                });
+    }
+
+    private static List<SchemaRecord> erased(Subjects subjects, List<SubjectVersion> going) {
+        var records = new ArrayList<>(List.of(SchemaRecord.highestIds(subjects.highestIds())));
+        for (SubjectVersion each : going) {
+            records.addAll(subjects.tombstones(SchemaRecord.versionKey(each.subject(), each.version())));
+        }
+        return records;
+    }
+
+    private static void forgetSettings(Subjects subjects, String subject, List<SchemaRecord> into) {
+        if (subjects.config(subject) != null) into.addAll(subjects.tombstones(SchemaRecord.configKey(subject)));
+        if (subjects.mode(subject) != null) into.addAll(subjects.tombstones(SchemaRecord.modeKey(subject)));
+    }
+
+    private static String named(SubjectVersion version) {
+        return "version " + version.version() + " of '" + version.subject() + "'";
+    }
+}

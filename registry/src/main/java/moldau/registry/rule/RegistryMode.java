@@ -1,0 +1,19 @@
+package moldau.registry.rule;
+
+import java.util.List;
+import java.util.Locale;
+
+/// What may be written.
+public enum RegistryMode {
+    READWRITE,
+    READONLY,
+    /// As `READONLY`, whatever is set for contexts and subjects below.
+    READONLY_OVERRIDE,
+    /// Schemas bring their ids along, and are not judged.
+    IMPORT;
+
+    public static RegistryMode named(String name) {
+        for (RegistryMode each : values()) if (each.name().equals(name.toUpperCase(Locale.ROOT))) return each;
+        throw new RegistryError(RegistryError.INVALID_MODE, "'" + name + "' is none of the modes " + List.of(values()));
+    }
+}

@@ -1,0 +1,86 @@
+package moldau.registry.rule;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.BiFunction;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.SchemaType;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+
+/// Parses schemas with all that they refer to, and keeps those that were used last. For any thread.
+public final class SchemaCache {
+    /// Characters of text; what is parsed of them takes about twenty times as many bytes.
+    private static final int SIZE_MAX = 1 << 20;
+    private static final int SCHEMAS_MAX = 500;
+    private static final int REFERENCES_MAX = 1_000;
+
+    /// All that a parsed schema depends on.
+    private record Texts(String type, String text, Map<String, String> references) {
+        long size() {
+            return text.length() + references.values().stream().mapToLong(String::length).sum();
+        }
+    }
+
+    private final SequencedMap<Texts, ParsedSchema> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private long size;
+
+    /// @param context in which its references are meant
+    /// @param versions by subject and number; gives null for one that is not there
+    /// @throws RegistryError if it is no schema, or lacks a reference
+    public ParsedSchema parse(SchemaDefinition definition, String context,
+            BiFunction<String, Integer, SubjectVersion> versions) {
+        var references = new LinkedHashMap<String, String>();
+        gather(definition, context, versions, new HashSet<>(), references);
+        var texts = new Texts(definition.type(), definition.text(), references);
+        synchronized (kept) {
+            ParsedSchema known = kept.get(texts);
+            if (known != null) return known;
+        }
+        try {
+            return keep(texts, SchemaType.named(definition.type()).parse(definition.text(), references));
+        } catch (IllegalArgumentException e) {
+            throw invalid(definition, e);
+        }
+    }
+
+    static RegistryError invalid(SchemaDefinition definition, IllegalArgumentException why) {
+        return new RegistryError(RegistryError.INVALID_SCHEMA, "this is no schema of the type " + definition.type()
+                + ": " + why.getMessage());
+    }
+
+    private static void gather(SchemaDefinition definition, String context,
+            BiFunction<String, Integer, SubjectVersion> versions, Set<String> seen, Map<String, String> into) {
+        for (SchemaDefinition.Use each : definition.references()) {
+            if (!seen.add(each.name())) continue;
+            if (seen.size() > REFERENCES_MAX) {
+                throw new RegistryError(RegistryError.TOO_LARGE, "it has more than " + REFERENCES_MAX + " references");
+            }
+            String subject = SubjectNames.in(context, each.subject());
+            SubjectVersion found = versions.apply(subject, each.version());
+            if (found == null) throw missing(each);
+            gather(found.definition(), SubjectNames.context(subject), versions, seen, into);
+            into.put(each.name(), found.definition().text());
+        }
+    }
+
+    static RegistryError missing(SchemaDefinition.Use reference) {
+        return new RegistryError(RegistryError.INVALID_SCHEMA, "its reference '" + reference.name() + "' is to "
+                + (reference.version() < 0 ? "" : "version " + reference.version() + " of ") + "'" + reference.subject()
+                + "', which is not there");
+    }
+
+    private ParsedSchema keep(Texts texts, ParsedSchema parsed) {
+        synchronized (kept) {
+            if (kept.put(texts, parsed) == null) size += texts.size();
+            while (kept.size() > 1 && (size > SIZE_MAX || kept.size() > SCHEMAS_MAX)) {
+                size -= kept.pollFirstEntry().getKey().size();
+            }
+        }
+        return parsed;
+    }
+}

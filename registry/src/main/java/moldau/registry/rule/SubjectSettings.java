@@ -1,0 +1,121 @@
+package moldau.registry.rule;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.registry.json.JsonFields;
+import moldau.registry.store.Ruling;
+import moldau.registry.store.SchemaRecord;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.Subjects;
+
+/// Configs and modes. What a subject does not set comes from its context, and then from what is set for all.
+public final class SubjectSettings {
+    /// A config has it by this name, and a request by [#WANTED_LEVEL].
+    public static final String LEVEL = "compatibilityLevel";
+    public static final String WANTED_LEVEL = "compatibility";
+
+    static final String GROUP = "compatibilityGroup";
+    private static final String ALIAS = "alias";
+    private static final String NORMALIZE = "normalize";
+
+    private SubjectSettings() {}
+
+    /// The widest first.
+    private static List<String> scopes(String subject) {
+        return Stream.of(SubjectNames.ALL, SubjectNames.in(SubjectNames.context(subject), ""), subject).distinct()
+                .toList();
+    }
+
+    /// The config in effect.
+    public static JsonFields config(Subjects subjects, String scope) {
+        var config = new LinkedHashMap<String, Object>(Map.of(LEVEL, CompatibilityLevel.BACKWARD.name()));
+        for (String each : scopes(scope)) if (subjects.config(each) != null) config.putAll(subjects.config(each));
+        return new JsonFields(config);
+    }
+
+    public static CompatibilityLevel level(Subjects subjects, String subject) {
+        return CompatibilityLevel.named(config(subjects, subject).text(LEVEL));
+    }
+
+    static boolean normalizes(Subjects subjects, String subject) {
+        return config(subjects, subject).flag(NORMALIZE);
+    }
+
+    /// The subject that a name stands for: itself, unless its config says otherwise.
+    public static String unaliased(Subjects subjects, String subject) {
+        Map<String, Object> own = subjects.config(subject);
+        return own != null && own.get(ALIAS) instanceof String alias && !alias.isEmpty()
+                ? SubjectNames.in(SubjectNames.context(subject), alias) : subject;
+    }
+
+    /// The mode in effect.
+    public static RegistryMode mode(Subjects subjects, String scope) {
+        RegistryMode mode = RegistryMode.READWRITE;
+        for (String each : scopes(scope)) {
+            if (subjects.mode(each) != null && mode != RegistryMode.READONLY_OVERRIDE) {
+                mode = RegistryMode.named(subjects.mode(each));
+            }
+        }
+        return mode;
+    }
+
+    static void checkWritable(Subjects subjects, String scope) {
+        RegistryMode mode = mode(subjects, scope);
+        if (mode == RegistryMode.READWRITE || mode == RegistryMode.IMPORT) return;
+        throw new RegistryError(RegistryError.NOT_PERMITTED, named(scope) + " is in the mode " + mode);
+    }
+
+    private static String named(String scope) {
+        return scope.equals(SubjectNames.ALL) ? "the registry" : "'" + scope + "'";
+    }
+
+    /// What the request does not name stays as it is.
+    ///
+    /// @return the request
+    public static Ruling<Object> configure(Subjects subjects, String scope, JsonFields wanted) {
+        checkWritable(subjects, scope);
+        var config = new LinkedHashMap<String,
+                Object>(subjects.config(scope) == null ? Map.of() : subjects.config(scope));
+        if (wanted.has(WANTED_LEVEL)) config.put(LEVEL, CompatibilityLevel.named(wanted.text(WANTED_LEVEL)).name());
+        if (wanted.has(NORMALIZE)) config.put(NORMALIZE, wanted.flag(NORMALIZE));
+        for (String each : List.of(ALIAS, GROUP)) if (wanted.has(each)) config.put(each, wanted.text(each));
+        for (String each : List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet")) {
+            if (!wanted.has(each)) continue;
+            throw new RegistryError(RegistryError.NOT_PERMITTED, "this registry does not apply " + each
+                    + ": send metadata and rules with each schema");
+        }
+        if (Stream.of(WANTED_LEVEL, NORMALIZE, ALIAS, GROUP).noneMatch(wanted::has)) {
+            throw new RegistryError(RegistryError.INVALID_LEVEL, "nothing is set: expected such as {\"" + WANTED_LEVEL
+                    + "\": \"FULL\"}");
+        }
+        boolean isSame = config.equals(subjects.config(scope));
+        return new Ruling<>(isSame ? List.of() : List.of(SchemaRecord.config(scope, config)), wanted.all());
+    }
+
+    /// @return the config that was in effect
+    public static Ruling<Object> unconfigure(Subjects subjects, String scope) {
+        checkWritable(subjects, scope);
+        boolean isSet = subjects.config(scope) != null;
+        if (!isSet && !scope.equals(SubjectNames.ALL)) throw RegistryError.noSubject(scope);
+        return new Ruling<>(isSet ? subjects.tombstones(SchemaRecord.configKey(scope)) : List.of(),
+                config(subjects, scope).all());
+    }
+
+    /// @param force whether an import may begin where there are schemas
+    public static Ruling<RegistryMode> setMode(Subjects subjects, String scope, RegistryMode mode, boolean force) {
+        boolean beginsImport = mode == RegistryMode.IMPORT && mode(subjects, scope) != mode;
+        if (beginsImport && !force && subjects.names(false).stream().anyMatch(it -> SubjectNames.covers(scope, it))) {
+            throw new RegistryError(RegistryError.NOT_PERMITTED, named(scope) + " has schemas: an import begins where"
+                    + " there are none, or by force");
+        }
+        return new Ruling<>(List.of(SchemaRecord.mode(scope, mode.name())), mode);
+    }
+
+    /// @return the mode that was set
+    public static Ruling<RegistryMode> unsetMode(Subjects subjects, String scope) {
+        if (subjects.mode(scope) == null) throw RegistryError.noSubject(scope);
+        return new Ruling<>(subjects.tombstones(SchemaRecord.modeKey(scope)), RegistryMode.named(subjects.mode(scope)));
+    }
+}

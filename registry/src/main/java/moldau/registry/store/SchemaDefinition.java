@@ -1,0 +1,55 @@
+package moldau.registry.store;
+
+import java.util.List;
+import java.util.Map;
+import moldau.registry.format.SchemaType;
+import moldau.registry.json.JsonFields;
+import moldau.registry.json.PlainJson;
+
+/// What an id stands for.
+///
+/// @param type as it was written: a registry before this one may have known other formats
+/// @param metadata null for none; kept for clients, as is `ruleSet`
+public record SchemaDefinition(String type, String text, List<Use> references, Object metadata, Object ruleSet) {
+    /// A version of a subject that a schema needs.
+    ///
+    /// @param name by which the schema knows it: a type of Avro, a `$ref`, an import
+    /// @param subject in the context of the one that refers to it, unless it names its own
+    public record Use(String name, String subject, int version) {
+        public Map<String, Object> json() {
+            return PlainJson.object("name", name, "subject", subject, "version", version);
+        }
+    }
+
+    public SchemaDefinition {
+        references = List.copyOf(references);
+    }
+
+    /// Requests, answers and the records of the topic spell it alike.
+    public static SchemaDefinition of(JsonFields fields) {
+        List<Use> references = fields.objects("references").stream()
+                .map(each -> new Use(each.text("name"), each.text("subject"), each.number("version"))).toList();
+        return new SchemaDefinition(fields.text("schemaType", SchemaType.AVRO.name()), fields.text("schema"),
+                references, unlessEmpty(fields.object("metadata")), unlessEmpty(fields.object("ruleSet")));
+    }
+
+    private static Object unlessEmpty(JsonFields object) {
+        return object.all().isEmpty() ? null : object.all();
+    }
+
+    /// Adds its fields to an object.
+    public Map<String, Object> into(Map<String, Object> object) {
+        object.putAll(PlainJson.object("schemaType", type.equals(SchemaType.AVRO.name()) ? null : type,
+                "references", references.isEmpty() ? null : references.stream().map(Use::json).toList(),
+                "metadata", metadata, "ruleSet", ruleSet, "schema", text));
+        return object;
+    }
+
+    public SchemaDefinition withText(String other) {
+        return new SchemaDefinition(type, other, references, metadata, ruleSet);
+    }
+
+    public SchemaDefinition withReferences(List<Use> others) {
+        return new SchemaDefinition(type, text, others, metadata, ruleSet);
+    }
+}

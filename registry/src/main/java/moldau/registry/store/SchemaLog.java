@@ -1,0 +1,159 @@
+package moldau.registry.store;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Records;
+import moldau.wire.message.FetchRequest;
+import moldau.wire.message.FetchResponse;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.ProduceRequest;
+import moldau.wire.message.ProduceResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// The one partition of `_schemas`, asked request by request: nothing runs between two questions. Each method tries
+/// once, blocks, and throws [Refused] or [Unreachable] if it gets no good answer.
+final class SchemaLog {
+    static final String TOPIC = ConditionalBatch.TOPIC;
+
+    private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
+    private static final int FETCH_BYTES = 1 << 20;
+    /// For one request, so that a leader that hangs is left for the next one.
+    private static final int ANSWER_MS = 5_000;
+    private static final int REPLICAS = 3;
+    private static final String POLICY = "cleanup.policy";
+
+    /// Where the topic is.
+    record Place(Uuid topicId, int leader) {}
+
+    /// @param next the offset behind them
+    record Stretch(List<SchemaRecord> records, long next) {}
+
+    private final Supplier<Admin> admin;
+
+    SchemaLog(Supplier<Admin> admin) {
+        this.admin = admin;
+    }
+
+    /// @return null if there is no such topic
+    Place find() {
+        MetadataResponse.Topic topic = admin.get().topic(TOPIC);
+        if (topic == null) return null;
+        if (topic.partitions().size() != 1) {
+            throw new Refused(Errors.INVALID_PARTITIONS, "topic " + TOPIC, "it has " + topic.partitions().size()
+                    + " partitions, and the topic of a registry has one");
+        }
+        int leader = topic.partitions().getFirst().leaderId();
+        if (leader < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, "topic " + TOPIC, null);
+        return new Place(topic.topicId(), leader);
+    }
+
+    /// An id that is given must outlive a loss of power, also on a node that is alone.
+    void create() {
+        int replicas = Math.min(REPLICAS, admin.get().describeCluster(true).brokers().size());
+        var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
+                "unclean.leader.election.enable", "false", "moldau.durability", "fsync");
+        try {
+            admin.get().createTopic(new Admin.NewTopic(TOPIC, 1, (short) replicas, configs), false);
+        } catch (Refused e) {
+            if (e.code() != Errors.TOPIC_ALREADY_EXISTS) throw e;
+        }
+    }
+
+    /// A topic that somebody made by a slip would lose its schemas after a week.
+    void checkKept() {
+        String policy;
+        try {
+            policy = admin.get().configs(Admin.TOPIC, TOPIC, List.of(POLICY)).getFirst().value();
+        } catch (Refused e) {
+            if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED) return;
+            throw e;
+        }
+        if (!policy.contains("delete")) return;
+        throw new Refused(Errors.INVALID_CONFIG, "topic " + TOPIC, "it would lose schemas by their age: set "
+                + POLICY + "=compact");
+    }
+
+    /// @param which [Admin#EARLIEST], or [Admin#LATEST] for the end of what is committed
+    long offset(long which) {
+        Admin.Position found = admin.get().offsetsAtOnce(Map.of(PARTITION, which), (byte) 0).get(PARTITION);
+        if (found == null) throw new Unreachable("the leader of " + TOPIC + " does not answer");
+        return found.offset();
+    }
+
+    Stretch read(Place place, long from) {
+        var wanted = FetchRequest.Partition.DEFAULT.withFetchOffset(from).withPartitionMaxBytes(FETCH_BYTES);
+        var answer = (FetchResponse) ask(place, FetchRequest.DEFAULT
+                .withTopics(List.of(new FetchRequest.Topic(TOPIC, place.topicId, List.of(wanted)))));
+        Refused.check(answer.errorCode(), "topic " + TOPIC, null);
+        FetchResponse.Partition found = answer.responses().getFirst().partitions().getFirst();
+        Refused.check(found.errorCode(), "topic " + TOPIC, null);
+        var read = new ArrayList<SchemaRecord>();
+        long next = from;
+        Batches batches = new Batches().over(found.records() == null ? ByteBuffer.allocate(0) : found.records());
+        try (var records = new Records()) {
+            while (batches.next()) {
+                if (!batches.batch().isIntact()) throw new Refused(Errors.CORRUPT_MESSAGE, "topic " + TOPIC, null);
+                next = Math.max(next, batches.batch().nextOffset());
+                if (batches.batch().isControl()) continue;
+                for (records.over(batches.batch()); records.next();) {
+                    if (records.offset() < from || !records.hasKey()) continue;
+                    read.add(new SchemaRecord(text(records.keyBytes()), text(records.valueBytes())));
+                }
+            }
+        }
+        return new Stretch(read, next);
+    }
+
+    /// Appends all or nothing, and only at that offset.
+    ///
+    /// @return true when they are committed; false if the log ends elsewhere
+    boolean append(Place place, long offset, List<SchemaRecord> records) {
+        ByteBuffer batch;
+        try (var builder = new BatchBuilder().begin()) {
+            long now = admin.get().links().wallMs();
+            for (SchemaRecord each : records) builder.append(now, bytes(each.key()), bytes(each.value()));
+            batch = builder.build(Head.DEFAULT);
+        }
+        ConditionalBatch.expect(batch, offset);
+        var topic = new ProduceRequest.Topic(TOPIC, place.topicId, List.of(new ProduceRequest.Partition(0, batch)));
+        var answer = (ProduceResponse) ask(place, new ProduceRequest(null, (short) -1, ANSWER_MS, List.of(topic)));
+        ProduceResponse.Partition result = answer.responses().getFirst().partitionResponses().getFirst();
+        if (result.errorCode() == ConditionalBatch.NOT_THERE) return false;
+        if (result.errorCode() == Errors.INVALID_RECORD) {
+            throw new Refused(Errors.INVALID_RECORD, "topic " + TOPIC, "its leader, broker " + place.leader + ", cannot"
+                    + " keep writers of schemas apart: move the topic to nodes of Moldau that have the registry");
+        }
+        Refused.check(result.errorCode(), "topic " + TOPIC, result.errorMessage());
+        assert result.baseOffset() == offset : result.baseOffset() + " for " + offset;
+        return true;
+    }
+
+    private Response ask(Place place, Request request) {
+        Links links = admin.get().links();
+        return links.await(links.ask(links.broker(place.leader), request, Short.MAX_VALUE, ANSWER_MS));
+    }
+
+    private static String text(byte[] bytes) {
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,157 @@
+package moldau.registry.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+
+/// The subjects of a cluster. Any number of these may read and write side by side, in nodes and in commands: each
+/// decides on what it has read up to an offset, and the leader of `_schemas` takes the result at that offset only.
+/// Whoever comes second reads on and decides anew. So no id is given twice, whoever leads and whoever dies.
+///
+/// For any thread. Methods block, and throw [Refused] or [Unreachable] when their patience is over.
+public final class SchemaStore {
+    public static final String TOPIC = SchemaLog.TOPIC;
+
+    /// Long enough for a leader that stops in good order.
+    private static final Duration READ_PATIENCE = Duration.ofSeconds(2);
+    /// Long enough for one that dies.
+    private static final Duration WRITE_PATIENCE = Duration.ofSeconds(25);
+    private static final long PAUSE_MS = 50;
+
+    /// @param place null while there is no topic
+    /// @param end the offset up to which it was read
+    private record Read(SchemaLog.Place place, long end, Subjects subjects) {
+        static final Read NOTHING = new Read(null, 0, Subjects.NONE);
+    }
+
+    /// Records that were sent, and may have arrived.
+    private record Attempt<T>(long offset, Ruling<T> ruling) {}
+
+    private final SchemaLog log;
+    private final ReentrantLock reading = new ReentrantLock();
+    private final ReentrantLock writing = new ReentrantLock(true);
+    private volatile Read read = Read.NOTHING;
+    /// When the last reading began and what it failed of, if it did; guarded by `reading`.
+    private long beganNanos = System.nanoTime();
+    private RuntimeException failure;
+    /// The topic whose settings were found good; guarded by `writing`.
+    private Uuid checked;
+
+    /// @param admin asked whenever the cluster is
+    public SchemaStore(Supplier<Admin> admin) {
+        this.log = new SchemaLog(admin);
+    }
+
+    /// As they were last read. Does not block.
+    public Subjects known() {
+        return read.subjects;
+    }
+
+    /// With all that was committed before this call.
+    public Subjects current() {
+        long askedNanos = System.nanoTime();
+        reading.lock();
+        try {
+            // Those who waited together share one reading, and one failure.
+            if (beganNanos - askedNanos <= 0) {
+                beganNanos = System.nanoTime();
+                failure = null;
+                try {
+                    patiently(beganNanos + READ_PATIENCE.toNanos(), this::readOn);
+                } catch (RuntimeException e) {
+                    failure = e;
+                }
+            }
+            if (failure != null) throw failure;
+            return read.subjects;
+        } finally {
+            reading.unlock();
+        }
+    }
+
+    private Read readOn() {
+        reading.lock();
+        try {
+            SchemaLog.Place place = log.find();
+            if (place == null) return read = Read.NOTHING;
+            long end = log.offset(Admin.LATEST);
+            boolean isSameLog = read.place != null && read.place.topicId().equals(place.topicId()) && read.end <= end;
+            long next = isSameLog ? read.end : log.offset(Admin.EARLIEST);
+            var records = new ArrayList<SchemaRecord>();
+            while (next < end) {
+                SchemaLog.Stretch stretch = log.read(place, next);
+                if (stretch.next() == next) throw new Unreachable("the leader of " + TOPIC + " has changed");
+                records.addAll(stretch.records());
+                next = stretch.next();
+            }
+            return read = new Read(place, next, (isSameLog ? read.subjects : Subjects.NONE).with(records));
+        } finally {
+            reading.unlock();
+        }
+    }
+
+    /// Writes what is decided on the subjects as they are then. The topic is made with the first record.
+    ///
+    /// @param decide may be asked more than once
+    /// @return its answer, when the records are committed
+    public <T> T change(Function<Subjects, Ruling<T>> decide) {
+        long deadline = System.nanoTime() + WRITE_PATIENCE.toNanos();
+        var attempts = new ArrayList<Attempt<T>>();
+        writing.lock();
+        try {
+            return patiently(deadline, () -> attempt(decide, attempts)).answer();
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /// @param unanswered earlier attempts of whose fate nothing is known
+    private <T> Ruling<T> attempt(Function<Subjects, Ruling<T>> decide, List<Attempt<T>> unanswered) {
+        Read now = readOn();
+        for (Attempt<T> each : unanswered) if (each.offset < now.end && isThere(now, each)) return each.ruling;
+        unanswered.removeIf(each -> each.offset < now.end);
+        Ruling<T> ruling = decide.apply(now.subjects);
+        if (ruling.records().isEmpty()) return ruling;
+        if (now.place == null) {
+            log.create();
+            throw new Unreachable(TOPIC + " is being made");
+        }
+        if (!now.place.topicId().equals(checked)) log.checkKept();
+        checked = now.place.topicId();
+        unanswered.add(new Attempt<>(now.end, ruling));
+        if (log.append(now.place, now.end, ruling.records())) return ruling;
+        unanswered.removeLast();
+        throw new Unreachable("others write to " + TOPIC + " without a pause, or its replicas do not keep up");
+    }
+
+    private boolean isThere(Read now, Attempt<?> attempt) {
+        List<SchemaRecord> sent = attempt.ruling.records();
+        List<SchemaRecord> found = log.read(now.place, attempt.offset).records();
+        return found.size() >= sent.size() && found.subList(0, sent.size()).equals(sent);
+    }
+
+    private static <T> T patiently(long deadlineNanos, Supplier<T> attempt) {
+        while (true) {
+            try {
+                return attempt.get();
+            } catch (Refused | Unreachable e) {
+                boolean mayPass = !(e instanceof Refused refused) || Errors.retriable(refused.code());
+                if (!mayPass || System.nanoTime() - deadlineNanos > 0) throw e;
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            } catch (InterruptedException e) {
+                throw Unreachable.interrupted();
+            }
+        }
+    }
+}
