@@ -253,6 +253,7 @@ final class JsonNarrowings {
 
     private void property(JsonKeywords reader, JsonKeywords writer, String name, String path) {
         List<Object> written = writer.property(name);
+        if (written.contains(false)) return;
         boolean isOpen = !writer.map("properties").containsKey(name) && written.equals(List.of(true));
         for (Object each : reader.property(name)) {
             if (!isOpen) {

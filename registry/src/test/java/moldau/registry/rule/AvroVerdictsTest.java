@@ -1,0 +1,142 @@
+package moldau.registry.rule;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.SchemaType;
+import moldau.registry.json.PlainJson;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
+import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.RandomData;
+import org.junit.jupiter.api.Test;
+
+/// Generated schemas beside Avro's own classes: `-Davro.rounds=20000` for more.
+class AvroVerdictsTest {
+    private static final int ROUNDS = Integer.getInteger("avro.rounds", 150);
+    private static final List<String> PLAIN = List.of("int", "long", "float", "double", "string", "bytes", "boolean");
+
+    /// Schemas of one seed are relatives: each decides a few things otherwise.
+    private static final class Family {
+        private final long seed;
+        private final Random own;
+
+        Family(long seed, int member) {
+            this.seed = seed;
+            this.own = new Random(new Random(seed * 7 + member).nextLong());
+        }
+
+        int pick(String what, int of) {
+            return own.nextInt(14) == 0 ? own.nextInt(of) : new Random(new Random(seed).nextLong() ^ what.hashCode()
+                    * 0x9E3779B97F4A7C15L).nextInt(of);
+        }
+
+        Object type(String name) {
+            return switch (pick(name + "kind", name.length() > 3 ? 5 : 9)) {
+                case 0, 1, 2 -> PLAIN.get(pick(name + "plain", PLAIN.size()));
+                case 3 -> PlainJson.object("type", "enum", "name", name, "symbols",
+                        List.of("A", "B", "C").subList(0, 1 + pick(name + "symbols", 3)),
+                        "default", pick(name + "default", 2) == 0 ? "A" : null);
+                case 4 -> Map.of("type", "fixed", "name", name, "size", 1 + pick(name + "size", 2));
+                case 5 -> Map.of("type", "array", "items", type(name + "i"));
+                case 6 -> Map.of("type", "map", "values", type(name + "v"));
+                default -> record(name);
+            };
+        }
+
+        Object record(String name) {
+            var fields = new ArrayList<>();
+            for (String each : List.of("a", "b", "c")) {
+                if (pick(name + each + "there", 3) == 0) continue;
+                Map<String, Object> field = PlainJson.object("name", each, "type", type(name + each));
+                if (pick(name + each + "optional", 2) == 0) {
+                    field.put("type", List.of("null", field.get("type")));
+                    field.put("default", null);
+                }
+                fields.add(field);
+            }
+            return Map.of("type", "record", "name", name, "fields", fields);
+        }
+    }
+
+    private static String schema(long seed, int member) {
+        return PlainJson.write(new Family(seed, member).record("R"));
+    }
+
+    private static SchemaDefinition avro(String text) {
+        return new SchemaDefinition("AVRO", text, List.of(), null, null);
+    }
+
+    private static boolean reads(String reader, String writer) {
+        return SchemaCompatibility.checkReaderWriterCompatibility(new Schema.Parser().parse(reader),
+                new Schema.Parser().parse(writer)).getType() == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
+    }
+
+    @Test
+    void eachLevelJudgesAsAvroDoes() {
+        var cache = new SchemaCache();
+        int refused = 0;
+        for (int seed = 0; seed < ROUNDS; seed++) {
+            String first = schema(seed, 1);
+            String second = schema(seed, 2);
+            String next = schema(seed, 3);
+            boolean backward = reads(next, second);
+            boolean forward = reads(second, next);
+            boolean allBackward = backward && reads(next, first);
+            boolean allForward = forward && reads(first, next);
+            Subjects two = Subjects.NONE.with(List.of(
+                    SchemaRecord.of(new SubjectVersion("s", 1, 1, avro(first), false)),
+                    SchemaRecord.of(new SubjectVersion("s", 2, 2, avro(second), false))));
+            for (CompatibilityLevel level : CompatibilityLevel.values()) {
+                boolean expected = switch (level) {
+                    case NONE -> true;
+                    case BACKWARD -> backward;
+                    case FORWARD -> forward;
+                    case FULL -> backward && forward;
+                    case BACKWARD_TRANSITIVE -> allBackward;
+                    case FORWARD_TRANSITIVE -> allForward;
+                    case FULL_TRANSITIVE -> allBackward && allForward;
+                };
+                Subjects subjects = two.with(List.of(SchemaRecord.config("", Map.of(SubjectSettings.LEVEL, level))));
+                List<String> conflicts = new Candidate(subjects, cache, "s", avro(next), false).conflicts();
+                assertEquals(expected, conflicts.isEmpty(), "seed " + seed + ", " + level + ": " + conflicts);
+                if (!expected) refused++;
+            }
+        }
+        assertTrue(refused > ROUNDS && refused < 5 * ROUNDS, "both verdicts are tried: " + refused);
+    }
+
+    @Test
+    void whatAvroWritesComesThroughJsonUnchanged() throws IOException {
+        for (int seed = 0; seed < ROUNDS; seed++) {
+            Schema schema = new Schema.Parser().parse(schema(seed, 1));
+            ParsedSchema ours = SchemaType.AVRO.parse(schema.toString(), new LinkedHashMap<>());
+            Object datum = new RandomData(schema, 1, seed).iterator().next();
+            var bytes = new ByteArrayOutputStream();
+            new GenericDatumWriter<>(schema).write(datum, EncoderFactory.get().directBinaryEncoder(bytes, null));
+
+            String json = PlainJson.write(ours.decode(ByteBuffer.wrap(bytes.toByteArray())));
+            byte[] again = ours.encode(PlainJson.read(json), null);
+
+            assertArrayEquals(bytes.toByteArray(), again, json);
+            new GenericDatumReader<>(schema).read(null, DecoderFactory.get().binaryDecoder(again, null));
+        }
+    }
+}
