@@ -112,6 +112,11 @@ class RegistryTest {
         return JsonFields.read(answer.replace('\'', '"')).number("id");
     }
 
+    private static int register(RegistryClient registry, String subject, String text) {
+        var definition = new SchemaDefinition("AVRO", text.replace('\'', '"'), List.of(), null, null);
+        return registry.register(subject, definition, false, Map.of()).id();
+    }
+
     private static List<SchemaRecord> topic() {
         var partition = new TopicPartition(SchemaStore.TOPIC, 0);
         var records = new ArrayList<SchemaRecord>();
@@ -243,14 +248,12 @@ class RegistryTest {
 
     @Test
     void writersThatKnowNothingOfEachOtherGiveNoIdTwice() throws Exception {
-        List<Callable<List<Integer>>> writers = IntStream.range(0,
-                4).<Callable<List<Integer>>>mapToObj(writer -> () -> {
+        var writers = new ArrayList<Callable<List<Integer>>>();
+        for (String writer : List.of("A", "B", "C", "D")) {
             var own = new RegistryClient(new LocalRegistry(new SchemaStore(() -> admin)));
-            return IntStream.range(0, 10).mapToObj(i -> own.register(":.race:" + writer + "-" + i,
-                    new SchemaDefinition("AVRO", record("R" + writer + i, "").replace('\'',
-                            '"'), List.of(), null, null),
-                    false, Map.of()).id()).toList();
-        }).toList();
+            writers.add(() -> IntStream.range(0, 10)
+                    .mapToObj(i -> register(own, ":.race:" + writer + i, record(writer + i, ""))).toList());
+        }
         var ids = new ArrayList<Integer>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var each : threads.invokeAll(writers)) ids.addAll(each.get());
@@ -262,8 +265,7 @@ class RegistryTest {
     void aTopicRefusesWhatNamesNoKnownSchema() throws Exception {
         admin.createTopic(new Admin.NewTopic("strict", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
         // The node hears nothing of this one but by the topic.
-        int id = new RegistryClient(new LocalRegistry(new SchemaStore(() -> admin))).register("strict-value",
-                new SchemaDefinition("AVRO", "\"null\"", List.of(), null, null), false, Map.of()).id();
+        int id = register(new RegistryClient(new LocalRegistry(new SchemaStore(() -> admin))), "strict", "'null'");
 
         assertEquals(0, producer.send(Event.of("strict", "any".getBytes(), SchemaMark.before(id, new byte[0]))).get()
                 .offset());

@@ -66,11 +66,12 @@ public final class RegistryRoutes {
             response = door.enter(call).ask(request);
         } catch (Refusal e) {
             if (e.status() == 413) call.with("Connection", "close");
-            response = RestResponse.of(new RegistryError(switch (e.status()) {
+            int code = switch (e.status()) {
                 case 401 -> RegistryError.NOT_LOGGED_IN;
                 case 413 -> RegistryError.TOO_LARGE;
                 default -> e.status();
-            }, e.getMessage()));
+            };
+            response = RestResponse.of(new RegistryError(code, e.getMessage()));
         }
         if (response.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
         response.headers().forEach(call::with);

@@ -10,6 +10,7 @@ const PAGES = [
   ['home', 'Home', 'home'],
   ['topics', 'Topics', 'topics'],
   ['groups', 'Groups', 'groups'],
+  ['registry', 'Schemas', 'registry'],
   ['cluster', 'Cluster', 'cluster'],
 ];
 

@@ -3,6 +3,7 @@ import { h } from './dom.js';
 import { fmt } from './format.js';
 import { kcat, moldau } from './commands.js';
 import { copy } from './talk.js';
+import { FORMATS, exactly, isNested } from './schema-text.js';
 
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
 export const text = (part) =>
@@ -12,7 +13,7 @@ const isBytes = (part) => part !== null && part.hex !== undefined;
 function parsed(part) {
   if (typeof part !== 'string' || !/^[[{]/.test(part)) return undefined;
   try {
-    return JSON.parse(part);
+    return exactly(part);
   } catch {
     return undefined;
   }
@@ -21,7 +22,7 @@ function parsed(part) {
 /** One line of JSON, its names quieter than its values. */
 function brief(value, key) {
   const short = (v) =>
-    typeof v === 'object' && v !== null ? (Array.isArray(v) ? `[${v.length}]` : '{…}') : String(v);
+    isNested(v) ? (Array.isArray(v) ? `[${v.length}]` : '{…}') : String(v.rawJSON ?? v);
   return Object.entries(value)
     .filter(([, v]) => v !== key && v !== null)
     .flatMap(([name, v]) => [h('span.faint', {}, `${name} `), `${short(v)}  `]);
@@ -49,7 +50,7 @@ function pretty(value, depth = 0) {
       p(']'),
     ];
   }
-  if (value && typeof value === 'object') {
+  if (isNested(value)) {
     const fields = Object.entries(value).map(([name, v], i, all) => [
       '\n',
       pad,
@@ -63,11 +64,16 @@ function pretty(value, depth = 0) {
   return h(typeof value === 'string' ? 'span.s' : 'span.d', {}, JSON.stringify(value));
 }
 
+/** How a key or a value was decoded, or why it was not. */
+const decoded = (how) =>
+  how.why ? `not decoded: ${how.why}` : `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
+
 /** What the drawer shows below its head. */
 export function whole(topic, record, sameKey) {
   const json = parsed(record.value);
-  const kind =
-    record.value === null
+  const kind = record.valueAs
+    ? decoded(record.valueAs)
+    : record.value === null
       ? ''
       : isBytes(record.value)
         ? 'not text: shown as bytes'
@@ -90,7 +96,9 @@ export function whole(topic, record, sameKey) {
     ],
     ['Place', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
     ['Size', fmt.bytes(record.size)],
+    ...(record.keyAs?.format ? [['Key', decoded(record.keyAs)]] : []),
   ];
+  const decode = record.valueAs?.format ? ['--decode'] : [];
   const headers = record.headers.map((each) => [each.name, text(each.value)]);
   const copied = JSON.stringify(
     {
@@ -134,7 +142,7 @@ export function whole(topic, record, sameKey) {
       {},
       h('span.faint.wide', {}, 'Copy as'),
       button('JSON', 'Copied as JSON', copied),
-      button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1)),
+      button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1, ...decode)),
       button('kcat', 'Command copied', kcat('-C', '-t', topic, ...place, '-c', 1)),
       h('span.grow'),
       record.key !== null && h('button.link', { onclick: sameKey }, 'Same key'),

@@ -267,12 +267,28 @@ export function records(info) {
     } else if (on) newer();
   }
 
-  function send() {
+  /** @param draft what was typed before, with why it was `refused` */
+  async function send(draft = {}) {
+    // Without the registry a record can still be sent as it is typed.
+    const { subjects } = await get('/api/subjects').catch(() => ({ subjects: [] }));
+    const schema = (part) => {
+      const subject = `${topic}-${part}`;
+      if (!subjects.some((each) => each.name === subject)) return null;
+      return h(
+        'select.btn',
+        {},
+        h('option', { value: subject }, `by the schema ${subject}`),
+        h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'as it is typed'),
+      );
+    };
+    const keySchema = schema('key'),
+      valueSchema = schema('value');
     const field = (props) =>
       h('span.field', {}, h('input', { spellcheck: 'false', autocomplete: 'off', ...props }));
-    const key = field({ placeholder: 'none' }),
-      headers = field({ placeholder: 'source=web, trace=7' });
+    const key = field({ placeholder: 'none', value: draft.key }),
+      headers = field({ placeholder: 'source=web, trace=7', value: draft.pairs });
     const value = h('textarea.mono', { rows: 7, spellcheck: 'false' });
+    value.value = draft.value ?? '';
     const keyText = () => key.firstChild.value;
     const pairs = () =>
       headers.firstChild.value
@@ -286,18 +302,24 @@ export function records(info) {
           each.slice(each.indexOf('=') + 1),
         ]),
       );
+      const record = {
+        key: keyText() || null,
+        value: value.value,
+        keySchema: keySchema?.value,
+        valueSchema: valueSchema?.value,
+      };
       try {
-        const sent = await post(`${path}/records`, {
-          key: keyText() || null,
-          value: value.value,
-          headers: named,
-        });
+        const sent = await post(`${path}/records`, { ...record, headers: named });
         say(`Written to partition ${sent.partition}, offset ${sent.offset}`);
         if (!isLive) search();
       } catch (fault) {
-        say(fault.message);
+        if (fault.status === 400) send({ ...record, pairs: pairs().join(', '), refused: fault.message });
+        else say(fault.message);
       }
     };
+    // The reason stands until something is typed or chosen.
+    const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value]);
+    const first = chosen();
     form({
       title: `Send a record to ${topic}`,
       act: 'Send',
@@ -306,12 +328,16 @@ export function records(info) {
         const options = [
           ...(keyText() ? ['-k', keyText()] : []),
           ...pairs().flatMap((each) => ['-H', each]),
+          ...(keyText() && keySchema?.value ? ['--key-schema', keySchema.value] : []),
+          ...(valueSchema?.value ? ['--encode'] : []),
         ];
         return `printf %s ${quote(value.value)} | ${moldau('produce', topic, '--whole', ...options)}`;
       },
       fields: [
         ['Key', key],
-        ['Value', value],
+        ...(keySchema ? [['Key as', keySchema]] : []),
+        ['Value', value, () => (chosen() === first && draft.refused) || null],
+        ...(valueSchema ? [['Value as', valueSchema]] : []),
         [
           'Headers',
           headers,
@@ -340,7 +366,7 @@ export function records(info) {
   };
   $('newer').onclick = newer;
   $('live').onclick = () => setLive(!isLive);
-  $('send').onclick = send;
+  $('send').onclick = () => send();
   $('live').setAttribute('aria-pressed', String(isLive));
   put($('live'), wave(), 'Live');
   search();

@@ -11,6 +11,7 @@ const PAGES = [
   ['home', 'Home', 'h'],
   ['topics', 'Topics', 't'],
   ['groups', 'Groups', 'g'],
+  ['registry', 'Schemas', 's'],
   ['cluster', 'Cluster', 'c'],
   ['history', 'History', 'y'],
 ];
@@ -126,7 +127,7 @@ addEventListener('keydown', (e) => {
   }
   if (e.key === '?')
     say(
-      'Ctrl K find · / filter · j k move · Enter open · g then h t g c y: go to a page · z local time or UTC' +
+      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c y: go to a page · z local time or UTC' +
         ' · charts: + − zoom, [ ] move, 0 now',
       8000,
     );

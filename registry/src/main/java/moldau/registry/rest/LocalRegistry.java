@@ -64,13 +64,17 @@ public final class LocalRegistry implements Registry {
         return switch (why) {
             case RegistryError error -> error;
             case Unreachable e -> new RegistryError(RegistryError.TIMED_OUT, e.getMessage());
-            case Refused e -> new RegistryError(switch (e.code()) {
-                case Errors.SASL_AUTHENTICATION_FAILED -> RegistryError.NOT_LOGGED_IN;
-                case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.CLUSTER_AUTHORIZATION_FAILED -> RegistryError.FORBIDDEN;
-                case Errors.MESSAGE_TOO_LARGE -> RegistryError.TOO_LARGE;
-                default -> RegistryError.STORE_FAILED;
-            }, e.getMessage());
+            case Refused e -> new RegistryError(code(e), e.getMessage());
             default -> new RegistryError(RegistryError.BAD_REQUEST, why.getMessage());
+        };
+    }
+
+    private static int code(Refused refused) {
+        return switch (refused.code()) {
+            case Errors.SASL_AUTHENTICATION_FAILED -> RegistryError.NOT_LOGGED_IN;
+            case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.CLUSTER_AUTHORIZATION_FAILED -> RegistryError.FORBIDDEN;
+            case Errors.MESSAGE_TOO_LARGE -> RegistryError.TOO_LARGE;
+            default -> RegistryError.STORE_FAILED;
         };
     }
 }
