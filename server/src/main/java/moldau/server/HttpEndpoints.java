@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What a node in this process answers over HTTP: the console, the schema registry, metrics and health; without
-/// the role broker only the last two. A node without all that is a whole node: what keeps it from starting is told and does no more
-/// harm.
+/// the role broker only the last two. A node without all that is a whole node: what keeps it from starting is
+/// told and does no more harm.
 final class HttpEndpoints implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 

@@ -25,6 +25,8 @@ import moldau.registry.json.PlainJson;
 /// A payload begins by saying which message it is: how many indexes follow, then those, from the file down through
 /// nested messages, all as zigzag varints. A lone 0 is the first message.
 final class ProtobufSchema implements ParsedSchema {
+    private static final int FIRST_TAG = 8;
+
     private final String source;
     private final ProtoFileElement parsed;
     private final FileDescriptor file;
@@ -75,8 +77,8 @@ final class ProtobufSchema implements ParsedSchema {
     public Object decode(ByteBuffer payload) {
         try {
             Descriptor named = named(payload);
-            CodedInputStream in = CodedInputStream.newInstance(payload);
-            DynamicMessage message = DynamicMessage.parseFrom(named == null ? indexed(in) : named, in);
+            Descriptor type = named == null ? indexed(payload) : named;
+            DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
             // Without the fields that have their default, `value.count = 0` would find nothing.
             return PlainJson.read(JsonFormat.printer().usingTypeRegistry(types)
                     .preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence().print(message));
@@ -100,17 +102,23 @@ final class ProtobufSchema implements ParsedSchema {
         return message;
     }
 
-    private Descriptor indexed(CodedInputStream in) throws IOException {
-        int count = in.readSInt32();
+    /// Moves the payload behind the indexes.
+    private Descriptor indexed(ByteBuffer payload) throws IOException {
+        CodedInputStream in = CodedInputStream.newInstance(payload);
+        int count = in.isAtEnd() ? 0 : in.readSInt32();
+        // The serializer of kafkajs writes none, so that what was read is the tag of a field.
+        boolean mayBeTag = payload.hasRemaining() && (payload.get(payload.position()) & 0xff) >= FIRST_TAG;
         Descriptor message = null;
         for (int i = 0; i < Math.max(1, count); i++) {
             List<Descriptor> choices = message == null ? file.getMessageTypes() : message.getNestedTypes();
-            int index = count == 0 ? 0 : in.readSInt32();
-            if (count < 0 || index < 0 || index >= choices.size()) {
+            int index = count == 0 ? 0 : count < 0 || choices.isEmpty() || in.isAtEnd() ? -1 : in.readSInt32();
+            if (index < 0 || index >= choices.size()) {
+                if (mayBeTag && !messages.isEmpty()) return file.getMessageTypes().getFirst();
                 throw new IllegalArgumentException("it names a message that the schema does not have");
             }
             message = choices.get(index);
         }
+        payload.position(payload.position() + in.getTotalBytesRead());
         return message;
     }
 

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,12 @@ import moldau.client.TopicPartition;
 import moldau.trials.node.Browser;
 import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.AclPermission;
+import moldau.wire.acl.PatternType;
+import moldau.wire.acl.ResourceType;
+import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.CreateAclsResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +64,8 @@ class ConsoleLogInTest {
         pages = "https://127.0.0.1:" + FreePort.next();
         int controllers = FreePort.next();
         String brokers = "127.0.0.1:" + FreePort.next();
-        String users = MODULE + "username=\"node\" password=\"n\" user_node=\"n\" user_bob=\"b\" user_admin=\""
+        String users = MODULE + "username=\"node\" password=\"n\" user_node=\"n\" user_bob=\"b\" user_ann=\"a\""
+                + " user_admin=\""
                 + PASSWORD.replace("\"", "\\\\\"") + "\";";
         var lines = new ArrayList<>(List.of(
                 "listeners=SASL_SSL://" + brokers + ",CONTROLLER://127.0.0.1:" + controllers,
@@ -82,6 +90,9 @@ class ConsoleLogInTest {
                 producer.send(Event.of("orders", null, "paid by nobody".getBytes()));
                 producer.flush();
             }
+            admin.links().askAny(new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(ResourceType.TOPIC.code(),
+                    "sales", PatternType.LITERAL.code(), "User:ann", "*", AclOperation.WRITE.code(),
+                    AclPermission.ALLOW.code()))), CreateAclsResponse.class);
             admin.groups().commit("readers", Map.of(new TopicPartition("orders", 0), 1L));
         }
         awaitPages();
@@ -136,6 +147,15 @@ class ConsoleLogInTest {
                     .POST(HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
         }
 
+        /// As a program asks the schema registry.
+        ///
+        /// @param who `user:password`
+        HttpResponse<String> call(String who, String method, String path, String body) throws Exception {
+            return http.send(HttpRequest.newBuilder(URI.create(pages + path))
+                    .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(who.getBytes()))
+                    .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
+        }
+
         HttpResponse<String> logIn(String user, String password) throws Exception {
             return post("/api/login", pages, "{\"user\":\"" + user + "\",\"password\":\""
                     + password.replace("\"", "\\\"") + "\"}");
@@ -172,6 +192,31 @@ class ConsoleLogInTest {
             assertTrue(admin.get("/api/topics").body().contains("\"x\""));
             assertEquals(200, admin.post("/api/logout", pages, "{}").statusCode());
             assertEquals(401, admin.get("/api/topics").statusCode());
+        }
+    }
+
+    @Test
+    void whoWritesATopicRegistersItsSchemasAndNoOthers() throws Exception {
+        String admin = "admin:" + PASSWORD;
+        String schema = "{\"schema\":\"\\\"int\\\"\"}";
+        try (var program = new Visitor()) {
+            assertEquals(401, program.get("/subjects").statusCode());
+            assertEquals(401, program.call("ann:b", "GET", "/subjects", "").statusCode());
+            assertEquals("{\"id\":1}", program.call("ann:a", "POST", "/subjects/sales-value/versions", schema).body());
+            assertEquals("{\"id\":2}", program.call(admin, "POST", "/subjects/orders-value/versions",
+                    schema.replace("int", "long")).body());
+
+            assertEquals("[\"sales-value\"]", program.call("ann:a", "GET", "/subjects", "").body());
+            assertEquals(200, program.call("ann:a", "GET", "/schemas/ids/1", "").statusCode());
+            for (String line : List.of("GET /schemas/ids/2", "GET /subjects/orders-value/versions/1",
+                    "GET /apis/registry/v3/ids/contentIds/2", "POST /subjects/orders-value/versions",
+                    "DELETE /subjects/sales-value", "DELETE /config")) {
+                assertEquals(403, program.call("ann:a", line.split(" ")[0], line.split(" ")[1], schema).statusCode(),
+                        line);
+            }
+            assertEquals(403, program.call("ann:a", "PUT", "/config/sales-value", "{\"compatibility\":\"NONE\"}")
+                    .statusCode());
+            assertEquals("[]", program.call("bob:b", "GET", "/schemas", "").body());
         }
     }
 

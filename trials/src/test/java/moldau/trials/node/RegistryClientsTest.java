@@ -1,0 +1,135 @@
+package moldau.trials.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import moldau.client.Admin;
+import moldau.client.Received;
+import moldau.registry.record.Decoded;
+import moldau.registry.record.RecordDecoder;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.store.SchemaDefinition;
+import moldau.server.Server;
+import moldau.trials.nodes.FreePort;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The registry clients of others, and a browser, on a node's registry. Each is skipped where `.ci/run` has not
+/// installed it.
+@Tag("long")
+class RegistryClientsTest {
+    @TempDir
+    static Path home;
+
+    private static Server server;
+    private static String address;
+    private static RegistryClient registry;
+
+    @BeforeAll
+    static void start() {
+        address = "http://127.0.0.1:" + FreePort.next();
+        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", home.resolve("data").toString(), "moldau.http.listeners", "http://127.0.0.1:0",
+                "moldau.registry.listeners", address, "moldau.durability", "replicated"));
+        registry = new RegistryClient(new RemoteRegistry(address));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static void createStrict(String topic) {
+        try (Admin admin = Admin.open(server.clientSettings())) {
+            admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of("moldau.schema.required", "value")),
+                    false);
+        }
+    }
+
+    private static List<String> run(List<String> command) throws Exception {
+        Path out = Files.createTempFile(home, "run", ".out");
+        Path err = Files.createTempFile(home, "run", ".err");
+        Process process = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        boolean hasEnded = process.waitFor(2, TimeUnit.MINUTES);
+        if (!hasEnded) process.destroyForcibly();
+        assertTrue(hasEnded && process.exitValue() == 0, Files.readString(out) + Files.readString(err));
+        return Files.readAllLines(out);
+    }
+
+    private static List<String> tour(String client, String main, String... words) throws Exception {
+        Path built = Path.of("target/serializers", client);
+        Assumptions.assumeTrue(Files.isDirectory(built.resolve("dependency")), client + " is not installed");
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
+                built + "/classes" + File.pathSeparator + built + "/dependency/*", main, server.bootstrapServers()));
+        command.addAll(List.of(words));
+        return run(command);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"apicurio2, /apis/registry/v2", "apicurio3, /apis/registry/v3"})
+    void apicuriosSerializersWriteAndReadGeneratedClasses(String client, String api) throws Exception {
+        createStrict(client);
+        assertEquals(List.of("read 1 Ann", "read 2 Ann", "read 3 Ann"),
+                tour(client, "ApicurioTour", address + api, client));
+        try (var page = URI.create(server.consoleAddress().orElseThrow() + "/api/topics/" + client
+                + "/records").toURL().openStream()) {
+            String shown = new String(page.readAllBytes()).replace("\\\"", "'");
+            assertTrue(shown.contains("{'total':3,'customer':{'name':'Ann'}}"), shown);
+        }
+    }
+
+    @Test
+    void confluentsClientFindsItsApi() throws Exception {
+        assertEquals(List.of("true", "true", "true 1", "409 409", "NONE NONE", "[1, 2] 2 1 [visits]",
+                "IMPORT 77 77", "[1, 2] [1, 2]"), tour("confluent", "ConfluentTour", address, "visits"));
+    }
+
+    @Test
+    void kafkajsRegistersEachFormatAndWeReadWhatItWrites() throws Exception {
+        String modules = System.getenv("MOLDAU_REGISTRY_JS");
+        Assumptions.assumeTrue(modules != null, "@kafkajs/confluent-schema-registry is not installed");
+        // A module is looked up beside the script.
+        Path folder = Files.createDirectory(home.resolve("js"));
+        Path script = Files.copy(Path.of("src/test/js/registry-client.mjs"), folder.resolve("client.mjs"));
+        Files.createSymbolicLink(folder.resolve("node_modules"), Path.of(modules).toAbsolutePath());
+
+        List<String> values = run(List.of("node", script.toString(), server.consoleAddress().orElseThrow()));
+
+        assertEquals(3, values.size());
+        for (String each : values) {
+            Decoded decoded = new RecordDecoder(registry).value(
+                    new Received("js", 0, 0, 0, false, null, HexFormat.of().parseHex(each), List.of(), 0));
+            assertEquals("{\"name\":\"Ann\",\"total\":120}", decoded instanceof Decoded.Text it ? it.text() : decoded);
+        }
+    }
+
+    @Test
+    void aBrowserSeesVersionsAndSendsByThem() throws Exception {
+        createStrict("sales");
+        for (String more : List.of("", ",{'name':'note','doc':'<b>note</b>','type':'string','default':''}")) {
+            String text = "{'type':'record','name':'Sale','fields':[{'name':'total','type':'long'}" + more + "]}";
+            registry.register("sales-value",
+                    new SchemaDefinition("AVRO", text.replace('\'', '"'), List.of(), null, null),
+                    false, Map.of());
+        }
+        Browser.walk(home, "schemas.mjs", server.consoleAddress().orElseThrow(), "sales",
+                System.getProperty("pictures", ""));
+    }
+}

@@ -1,0 +1,103 @@
+package moldau.trials.nodes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaStore;
+import moldau.trials.nodes.Member.Make;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Schemas are registered at three nodes at once while the leader of their topic is killed: `-Dregistry.kills=5` for
+/// more.
+@Tag("long")
+class RegistryOverKillsTest {
+    private static final int KILLS = Integer.getInteger("registry.kills", 1);
+    private static final int BETWEEN = 20;
+
+    /// By id, the names of the schemas that were told to have it.
+    private final Map<Integer, String> given = new ConcurrentHashMap<>();
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final List<Future<?>> writers = new ArrayList<>();
+
+    private static String text(String name) {
+        return "{\"type\":\"fixed\",\"name\":\"" + name + "\",\"size\":1}";
+    }
+
+    @Test
+    void noIdIsGivenTwiceAndNoneIsLost(@TempDir Path dir) throws Exception {
+        var registries = new ArrayList<RegistryClient>();
+        try (var cluster = new ThreeBrokers(dir, Map.of("broker.heartbeat.interval.ms", "250"),
+                Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            cluster.controller().with("broker.session.timeout.ms", "3000");
+            for (int id = 1; id <= 3; id++) {
+                String address = "http://127.0.0.1:" + FreePort.next();
+                cluster.broker(id).with("moldau.http.listeners", address);
+                registries.add(new RegistryClient(new RemoteRegistry(address)));
+            }
+            cluster.start();
+            for (RegistryClient each : registries) {
+                String prefix = "N" + writers.size() + "_";
+                writers.add(threads.submit(() -> write(each, prefix)));
+            }
+            try (Admin admin = cluster.admin()) {
+                for (int kill = 0; kill < KILLS; kill++) {
+                    awaitMore();
+                    while (partition(admin).isr().size() < 3) Member.pause();
+                    Member leader = cluster.broker(partition(admin).leader().id());
+                    leader.kill();
+                    awaitMore();
+                    leader.start();
+                }
+                awaitMore();
+            } finally {
+                isOver.set(true);
+            }
+            for (Future<?> each : writers) each.get();
+            for (RegistryClient each : registries) {
+                given.forEach((id, name) -> assertEquals(text(name), each.byId(id, "").text()));
+            }
+            System.out.println(given.size() + " schemas over " + KILLS + " kills");
+        }
+    }
+
+    private static TopicPartitionInfo partition(Admin admin) throws Exception {
+        return admin.describeTopics(List.of(SchemaStore.TOPIC)).allTopicNames().get().get(SchemaStore.TOPIC)
+                .partitions().getFirst();
+    }
+
+    private void awaitMore() throws Exception {
+        for (int goal = given.size() + BETWEEN; given.size() < goal; Member.pause()) {
+            for (Future<?> each : writers) if (each.isDone()) each.get();
+        }
+    }
+
+    /// What is not answered is given up, and may be there or not.
+    private void write(RegistryClient registry, String prefix) {
+        for (int i = 0; !isOver.get(); i++, Member.pause()) {
+            String name = prefix + i;
+            try {
+                var definition = new SchemaDefinition("AVRO", text(name), List.of(), null, null);
+                assertNull(given.put(registry.register(name, definition, false, Map.of()).id(), name), name);
+            } catch (RegistryError e) {
+                if (e.status() < 500) throw e;
+            }
+        }
+    }
+}
