@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import moldau.client.Admin;
 import moldau.client.Quorum;
 import moldau.client.Refused;
@@ -135,12 +137,13 @@ final class ClusterApi {
         });
     }
 
-    /// Of groups only those that who asks may see.
+    /// Of groups only those that who asks may see, and that have not caught up since the node looked.
     private void warnings(JsonGenerator json, GroupView groups) {
+        Set<String> behind = groups.groups().stream().filter(each -> each.behindMs() != 0).map(GroupView.Row::name)
+                .collect(Collectors.toSet());
         json.writeArrayPropertyStart("warnings");
         for (Warning each : memory.warnings().get().stream()
-                .filter(it -> !it.isOfGroup() || groups.groups().stream().anyMatch(g -> g.name().equals(it.subject())))
-                .limit(WARNINGS_MAX).toList()) {
+                .filter(it -> !it.isOfGroup() || behind.contains(it.subject())).limit(WARNINGS_MAX).toList()) {
             json.writeStartObject();
             json.writeStringProperty("rule", each.rule());
             if (each.isOfGroup()) json.writeStringProperty("group", each.subject());

@@ -12,10 +12,10 @@ export function stretches(values, x, y) {
 }
 
 /** The paths of a series: its line, and the area between the line and `ground`. */
-export function paths(parts, ground) {
+export function paths(parts, ground, through = smooth) {
   return {
-    line: parts.map(smooth).join(''),
-    area: parts.map((p) => `${smooth(p)}L${p.at(-1)[0]} ${ground}L${p[0][0]} ${ground}Z`).join(''),
+    line: parts.map(through).join(''),
+    area: parts.map((p) => `${through(p)}L${p.at(-1)[0]} ${ground}L${p[0][0]} ${ground}Z`).join(''),
   };
 }
 
@@ -41,10 +41,20 @@ export function spark(values, { w = 72, h: height = 20, tone, fill = true, floor
   );
 }
 
+/** A point by itself is to be seen, too. */
+const begin = (points) => `M${points[0].join(' ')}${points.length > 1 ? '' : 'm-2 0h4'}`;
+
+/** A line that claims nothing between its points. */
+export const straight = (points) =>
+  begin(points) +
+  points
+    .slice(1)
+    .map(([x, y]) => `L${x.toFixed(1)} ${y.toFixed(1)}`)
+    .join('');
+
 /** A smooth line through points, without overshoot. */
 export function smooth(points) {
-  // A point by itself is to be seen, too.
-  let d = `M${points[0][0]} ${points[0][1]}${points.length > 1 ? '' : 'm-1 0h2'}`;
+  let d = begin(points);
   for (let i = 1; i < points.length; i++) {
     const [x0, y0] = points[i - 1],
       [x1, y1] = points[i],

@@ -170,7 +170,7 @@ function drawFlow() {
   const low = height - 22,
     most = Math.max(...ins, 1),
     mostOut = both ? Math.max(...outs, 1) : 0;
-  const scale = (low - 26) / (most + mostOut),
+  const scale = (low - (both ? 44 : 26)) / (most + mostOut),
     shore = 26 + most * scale;
   const x = (i) => (i / Math.max(1, ins.length - 1)) * width;
   const shape = (list, sign, part) =>
@@ -195,7 +195,7 @@ function drawFlow() {
       'g',
       { class: 'bank' },
       s('text', { x: edge, y: 16 }, peak('written', ins)),
-      both && s('text', { x: edge, y: low - 6 }, peak('read', outs)),
+      both && s('text', { x: edge, y: low - 2 }, peak('read', outs)),
     ),
     timeAxis(course, ins.length, width, height - 4),
   );

@@ -1,7 +1,7 @@
 /* Charts over time. A course is {from, stepMs, ...series}; a negative value was not measured. */
 import { h, put, s } from './dom.js';
 import { fmt } from './format.js';
-import { paths, stretches } from './charts.js';
+import { paths, straight, stretches } from './charts.js';
 import { onClock } from './zone.js';
 
 const TICKS_S = [10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200];
@@ -195,7 +195,7 @@ export function lineChart(box, range, { label, format, floor = 1, height = 150, 
       ),
       timeAxis(course, count, width, height - 3),
       lines.map(({ values, tone = 'var(--c1)' }, i) => {
-        const { line, area } = paths(stretches(values, x, y), low);
+        const { line, area } = paths(stretches(values, x, y), low, straight);
         return s(
           'g',
           { '--tone': tone },
