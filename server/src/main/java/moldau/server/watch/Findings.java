@@ -124,7 +124,9 @@ final class Findings {
             unmeasured.add(id);
         } else {
             double perMs = Math.min(filling(trend.getFirst(), trend.getLast()), filling(lately, trend.getLast()));
-            if (perMs <= 0 || it.freeBytes() / perMs >= slack * diskMs) return;
+            // Ten minutes say little of half a day: who has watched for less than the hour looks less far ahead.
+            double reach = open.contains(id) ? slack : (double) (nowMs - trend.getFirst().atMs) / DISK_TREND_MS;
+            if (perMs <= 0 || it.freeBytes() / perMs >= reach * diskMs) return;
             to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),
                     whose + " will be full in " + span((long) (it.freeBytes() / perMs)),
                     room + ", and " + size((long) (perMs * HOUR_MS)) + " go in an hour." + remedy));

@@ -132,6 +132,8 @@ class WarningsTest {
     @Test
     void roomThatRetentionGivesBackByLeapsIsNoWarningButAFullDiskIsAtOnce() {
         live(0, 5 * HOUR, at -> disk(at, 30 * GB - at % (5 * MINUTE) * GB / (5 * MINUTE)), watcher(2));
+        // Nor is a download just after the start.
+        live(0, HOUR, at -> disk(at, (at < 5 * MINUTE ? 76 : 74) * GB), watcher(2));
         assertEquals(List.of(), told);
 
         watcher(2).look(disk(0, 0));

@@ -30,11 +30,12 @@ final class MetricList {
     /// The first whose pattern is found in a name has it.
     private static final List<Map.Entry<String, String>> SECTIONS = List.of(
             Map.entry("Warnings and disks", "^moldau_(warning|disk|server_cert)"),
+            Map.entry("Tiered storage", "remotelog|remotestorage|_remote(copy|delete|fetch)"),
             Map.entry("Traffic", "brokertopicmetrics"),
             Map.entry("Topics and brokers", "^kafka_(topic|broker)"),
             Map.entry("Groups and queues", "group|share|coordinator"),
             Map.entry("Quotas", "quota|throttl|_rate$|controllermutation|_queue_size|request_time"),
-            Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager|remotelog|remotestorage"),
+            Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager"),
             Map.entry("Controller and quorum", "^kafka_controller|raft|metadata"),
             Map.entry("Process", "^(jvm|process)_|_kafkaserver_"),
             Map.entry("Requests and connections", ""));
