@@ -13,13 +13,14 @@ final class LargeStateProcess {
     private static final long LOOK_MS = 50;
     private static final long FEW = 10_000;
 
+    private static long startNanos;
+
     private LargeStateProcess() {}
 
     /// @param args `moldau` or `kafka`, then settings as `key=value`
     public static void main(String[] args) throws InterruptedException {
         Properties settings = new Properties();
         for (int i = 1; i < args.length; i++) settings.put(args[i].split("=", 2)[0], args[i].split("=", 2)[1]);
-        long startNanos = System.nanoTime();
         LongSupplier ready = args[0].equals("moldau") ? ours(settings) : apaches(settings);
         long told = 0;
         // Asking costs the instance something, so it ends when all is there.
@@ -47,6 +48,7 @@ final class LargeStateProcess {
                         moldau.streams.state.Stores.persistentKeyValueStore(STORE), bytes, bytes), "change");
         var streams = new moldau.streams.KafkaStreams(topology, settings);
         Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
+        startNanos = System.nanoTime();
         streams.start();
         return () -> streams.allLocalStorePartitionLags().values().stream().flatMap(each -> each.values().stream())
                 .filter(each -> each.offsetLag() <= FEW).count();

@@ -37,6 +37,8 @@ class StateBenchmark {
     private static final Pattern NEEDED = Pattern.compile(
             "classes$|moldau-|rocksdbjni|slf4j-api|logback|kafka-(streams|clients)|jackson-(core|databind|annot)|lz4"
                     + "|zstd|snappy|aircompressor");
+    /// For which brokers have a new group wait unless told otherwise. It is no part of a replay.
+    private static final long NEW_GROUP_MS = 3_000;
     private static final long WORK_MS = 3_000;
     private static final long PATIENCE_MS = 600_000;
 
@@ -53,7 +55,8 @@ class StateBenchmark {
     private void prepare() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(Process::destroyForcibly)));
         node = NodeProcess.in(Files.createDirectories(home.resolve("node")))
-                .start("log.cleaner.enable=false", "transaction.state.log.num.partitions=3");
+                .start("log.cleaner.enable=false", "transaction.state.log.num.partitions=3",
+                        "group.initial.rebalance.delay.ms=" + NEW_GROUP_MS);
         lab = Lab.on(node, home);
         lab.create("in", PARTITIONS);
         lab.create("out", PARTITIONS);
@@ -87,7 +90,7 @@ class StateBenchmark {
     void crashAndNewMachine() throws Exception {
         prepare();
         Started first = start("moldau", "one", PARTITIONS);
-        long replayMs = untilReady(first);
+        long replayMs = untilReady(first) - NEW_GROUP_MS;
         say("replay: %s after start(), %,d MB on disk", seconds(replayMs), megabytes("one"));
         untilFlowing(first);
 
@@ -126,6 +129,7 @@ class StateBenchmark {
         prepare();
         List<Started> instances = new ArrayList<>();
         for (int i = 0; i < 3; i++) instances.add(deployed(i));
+        untilFlowing(instances.getLast());
         untilEven();
         say("%,d, %,d and %,d MB on disk", megabytes("0"), megabytes("1"), megabytes("2"));
         load.takeLongestPauseMs();

@@ -24,8 +24,6 @@ import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
-import moldau.client.Refused;
-import moldau.client.Unreachable;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
@@ -220,17 +218,8 @@ public final class Engine {
         formerMembers.addAll(directory.formerMembers());
         // A static member takes the place of the one before without a rebalance.
         if (formerMembers.isEmpty() || application.clients().isStatic()) return;
-        Thread.ofVirtual().name("former-" + clientId).start(() -> forget(application.admin(), formerMembers));
-    }
-
-    /// A process may have ended without a word to its group, which would wait for it.
-    private void forget(Admin admin, Collection<String> former) {
-        String id = config.settings().get(StreamsSettings.APPLICATION_ID);
-        try {
-            admin.groups().remove(id, former);
-        } catch (Refused | Unreachable failure) {
-            LOG.warn("The group {} may wait for threads that ended before: {}", id, failure.getMessage());
-        }
+        Thread.ofVirtual().name("former-" + clientId)
+                .start(() -> FormerMembers.replace(application, formerMembers, threadCount));
     }
 
     /// Nothing can take the place of that thread, so the instance ends whatever the handler says.
@@ -555,7 +544,7 @@ public final class Engine {
             formerMembers.addAll(staying);
         } else if (!staying.isEmpty() && application != null && !application.clients().isStatic()) {
             try (Admin admin = InnerClients.briefAdmin(config, clientId)) {
-                forget(admin, staying);
+                FormerMembers.remove(admin, application.id(), staying);
             }
         }
     }
