@@ -37,9 +37,14 @@ final class Instance {
     /// Records that would have to be applied before the task could run here; [#UNKNOWN] if nobody says
     /// how long its changelogs are.
     long lag(AssignableTask task) {
-        if (!task.isStateful() || members.stream().anyMatch(each -> each.processes(task))) return 0;
+        if (!task.isStateful() || processes(task)) return 0;
         if (task.endOffsetSum() == AssignableTask.UNKNOWN) return runs(task) ? 0 : UNKNOWN;
         return Math.max(0, task.endOffsetSum() - applied(task));
+    }
+
+    boolean processes(AssignableTask task) {
+        for (ThreadMember each : members) if (each.processes(task)) return true;
+        return false;
     }
 
     boolean isReadyFor(AssignableTask task) {

@@ -93,7 +93,16 @@ final class TaskPlacement {
     }
 
     private long lag(Instance instance, AssignableTask task) {
-        return instance.isReadyFor(task) ? Math.min(instance.lag(task), rules.lagAcceptable()) : instance.lag(task);
+        long lag = instance.lag(task);
+        if (instance.isReadyFor(task)) return Math.min(lag, rules.lagAcceptable());
+        boolean seemsReady = lag <= rules.lagAcceptable() && rules.lagAcceptable() < Long.MAX_VALUE;
+        return seemsReady && hasToShow(instance, task) ? rules.lagAcceptable() + 1 : lag;
+    }
+
+    /// In a deployment a task goes only to where its stores are open already: it would stand still while they open.
+    private boolean hasToShow(Instance taker, AssignableTask task) {
+        if (taker.runs(task) || taker.is(Announcement.Mood.UNTOLD)) return false;
+        return (taker.claims(task) ? all : leaving).stream().anyMatch(each -> each.processes(task));
     }
 
     /// Where stateful tasks belong, whatever their state: first those that are claimed, then those that stay, then

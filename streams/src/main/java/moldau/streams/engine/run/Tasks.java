@@ -19,6 +19,7 @@ import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadSubscription;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.run.HeldTask.Stage;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.Pace;
@@ -152,8 +153,12 @@ final class Tasks {
         for (HeldTask each : List.copyOf(held.values())) {
             boolean isActive = active.containsKey(each.id);
             // Inputs change when a topic comes or goes that a pattern matches. The task is opened anew then.
-            if (!each.task.inputs().equals((isActive ? active : standby).get(each.id))) close(each, true);
-            else if (isActive == (each.stage == Stage.STANDBY)) changeRole(each);
+            if (!each.task.inputs().equals((isActive ? active : standby).get(each.id))) {
+                if (each.isRunning() || !active.isEmpty()) each.task.files().values().forEach(StoreFiles::hurry);
+                close(each, true);
+            } else if (isActive == (each.stage == Stage.STANDBY)) {
+                changeRole(each);
+            }
         }
         show();
     }

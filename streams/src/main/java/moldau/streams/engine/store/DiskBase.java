@@ -69,6 +69,7 @@ final class DiskBase {
     private Content content = Content.COMMITTED;
     private Map<TopicPartition, Long> lastOffsets;
     private Position lastPosition;
+    private boolean isHurried;
 
     private enum Content {
         COMMITTED,
@@ -461,6 +462,11 @@ final class DiskBase {
         DELETED
     }
 
+    /// As [StoreFiles#hurry].
+    void hurry() {
+        isHurried = waitingBytesMax > 0;
+    }
+
     void close() {
         end(End.WHOLE);
     }
@@ -507,7 +513,7 @@ final class DiskBase {
             switch (end) {
                 case WHOLE -> {
                     if (waitingBytesMax == 0) db.put(offsets, writing, STATUS, number(0));
-                    families.flush();
+                    if (!isHurried) families.flush();
                 }
                 case ABANDONED -> families.flush();
                 case DELETED -> db.setDBOptions(MutableDBOptions.builder()

@@ -206,6 +206,11 @@ final class DiskSegments implements StoreFiles {
     }
 
     @Override
+    public void hurry() {
+        all().values().forEach(DiskBase::hurry);
+    }
+
+    @Override
     public Path directory() {
         return directory.toPath();
     }

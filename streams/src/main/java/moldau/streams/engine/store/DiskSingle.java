@@ -61,6 +61,11 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
     }
 
     @Override
+    public void hurry() {
+        base.hurry();
+    }
+
+    @Override
     public void snapshot(Path to) {
         base.snapshot(to);
     }

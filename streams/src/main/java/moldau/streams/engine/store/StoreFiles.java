@@ -22,6 +22,9 @@ public interface StoreFiles {
     /// False if changes were too many to wait, so that the files have some that are not committed.
     boolean hasOnlyCommitted();
 
+    /// Tasks wait while the store closes, so it is to leave in the log what it would move to files of their own.
+    void hurry();
+
     /// Where all its files are, and no others.
     Path directory();
 

@@ -29,6 +29,7 @@ class TaskPlacementTest {
         final Map<String, Integer> processes = new TreeMap<>();
         final Map<String, Set<TopicPartition>> owned = new HashMap<>();
         final Map<String, Set<TaskId>> running = new HashMap<>();
+        final Map<String, Set<TaskId>> ready = new HashMap<>();
         final Map<Integer, Map<TaskId, Long>> state = new HashMap<>();
         AssignmentRules rules = new AssignmentRules(10_000, 2, 0, List.of());
         final Map<Integer, Announcement.Mood> moods = new HashMap<>();
@@ -59,6 +60,7 @@ class TaskPlacementTest {
             processes.values().removeIf(each -> each == process);
             owned.keySet().retainAll(processes.keySet());
             running.keySet().retainAll(processes.keySet());
+            ready.keySet().retainAll(processes.keySet());
         }
 
         private ThreadMember worker(String member) {
@@ -69,7 +71,7 @@ class TaskPlacementTest {
             }
             for (TaskId each : running.getOrDefault(member, Set.of())) sums.put(each, ThreadSubscription.RUNNING);
             Map<String, String> tags = new Announcement(moods.getOrDefault(process, Announcement.Mood.WORKING),
-                    had.getOrDefault(process, Set.of()), Set.of(), "", "").tags();
+                    had.getOrDefault(process, Set.of()), ready.getOrDefault(member, Set.of()), "", "").tags();
             tags.put("zone", "z" + process % 2);
             return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0, tags),
                     owned.getOrDefault(member, Set.of()));
@@ -123,6 +125,7 @@ class TaskPlacementTest {
                     if (!running.getOrDefault(member, Set.of()).contains(each)) moved++;
                 }
                 owned.put(member, partitions);
+                ready.put(member, seat.standby);
                 running.put(member, new TreeSet<>(seat.active));
                 Map<TaskId, Long> its = state.computeIfAbsent(processes.get(member), _ -> new TreeMap<>());
                 for (TaskId each : seat.active) if (byId.get(each).isStateful()) its.put(each, END);
