@@ -63,6 +63,7 @@
     <msgpack.version>0.9.12</msgpack.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <s3proxy.version>2.6.0</s3proxy.version>
     <junit.version>6.1.3</junit.version>
     <kerby.version>2.1.2</kerby.version>
     <archunit.version>1.5.0</archunit.version>

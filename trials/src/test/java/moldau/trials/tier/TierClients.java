@@ -35,7 +35,7 @@ final class TierClients implements AutoCloseable {
 
     /// So many records make a segment, nearly.
     static final int SEGMENT = SEGMENT_BYTES / VALUE_BYTES;
-    private static final long PATIENCE_NANOS = 120_000_000_000L;
+    private static final long PATIENCE_NANOS = 90_000_000_000L;
 
     final Admin admin;
     final KafkaProducer<String, String> producer;

@@ -1,0 +1,65 @@
+package moldau.log;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.StoreFault;
+
+/// A store in memory that fails now and then: before it did what was asked, or after.
+final class FaultyStore implements ObjectStore {
+    final TreeMap<String, byte[]> objects = new TreeMap<>();
+    private final java.util.Random chance;
+
+    /// One call in so many fails; 0 for none.
+    int oneIn;
+
+    FaultyStore(long seed) {
+        this.chance = new java.util.Random(seed);
+    }
+
+    private void mayFail() {
+        if (oneIn > 0 && chance.nextInt(oneIn) == 0) throw new StoreFault("as planned", null);
+    }
+
+    @Override
+    public Upload upload(String key) {
+        var bytes = new java.io.ByteArrayOutputStream();
+        return new Upload() {
+            @Override
+            public void write(ByteBuffer more) {
+                while (more.hasRemaining()) bytes.write(more.get());
+            }
+
+            @Override
+            public void finish() {
+                mayFail();
+                objects.put(key, bytes.toByteArray());
+                mayFail();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public ByteBuffer read(String key, long position, int bytes) {
+        mayFail();
+        byte[] all = objects.get(key);
+        if (all == null) throw new AssertionError(key + " is read, and is not there");
+        return ByteBuffer.wrap(Arrays.copyOfRange(all, (int) position, (int) Math.min(all.length, position + bytes)));
+    }
+
+    @Override
+    public void delete(String key) {
+        mayFail();
+        objects.remove(key);
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        return objects.keySet().stream().filter(key -> key.startsWith(folder)).toList();
+    }
+}

@@ -1,0 +1,268 @@
+package moldau.log;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import moldau.base.fault.Malformed;
+import moldau.log.tier.RemoteRun;
+import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.SegmentNotes;
+import moldau.log.tier.SegmentObjects;
+import moldau.log.tier.StoreFault;
+import moldau.log.tier.TierCatalog;
+import moldau.log.tier.TierCompaction;
+import moldau.log.tier.TierExpiry;
+import moldau.log.tier.TierMap;
+import moldau.log.tier.TierReader;
+import moldau.log.tier.TieredId;
+import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Records;
+import static moldau.log.Written.NOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.security.KeyPairGenerator;
+
+import org.junit.jupiter.api.Test;
+
+import moldau.base.sim.SimDisk;
+import moldau.log.tier.RemoteSegment.State;
+
+/// A log and its tier on a store that fails, driven as a leader drives them.
+final class TieredLogTest {
+    private static final TieredId ID = new TieredId("orders", Written.TOPIC_ID, 3);
+    private static final LogSettings TIERED =
+            Written.SMALL.withRetention(-1, -1).withTiering(new Tiering(true, true, false, -1, 500, 0, -1));
+    private static final SegmentObjects.Form PLAIN = new SegmentObjects.Form("a/", 150, false, false, null, Map.of());
+
+    private final SimDisk disk = Written.disk();
+    private final TierCatalog catalog = new TierCatalog(_ -> true);
+    private FaultyStore store = new FaultyStore(0);
+    private SegmentObjects objects = new SegmentObjects(store, PLAIN, 0);
+    private Log log = Written.create(disk, TIERED);
+    private long ids;
+    private long nowMs = NOW;
+
+    private TierMap map() {
+        return new TierMap(catalog.segments(ID), log.tier().history());
+    }
+
+    private TierReader reader() {
+        return new TierReader(objects, 200);
+    }
+
+    private void write(ClosedSegment.Outline outline, SegmentNotes notes, SegmentObjects.Content content) {
+        var segment = RemoteSegment.begin(ID, new Uuid(7, ++ids), outline, notes, 1, ids);
+        catalog.apply(segment.started());
+        objects.write(segment, content);
+        catalog.apply(segment.becomes(State.COPIED, 1, nowMs));
+    }
+
+    /// Copies, compacts and deletes until all is done or the store fails.
+    private void tend() {
+        try {
+            for (ClosedSegment next; (next = log.tier().nextToCopy(nowMs)) != null; ) {
+                ClosedSegment closed = next;
+                write(closed.outline(), SegmentNotes.NONE, each -> {
+                    closed.read(each);
+                    return new SegmentObjects.Beside(closed.producers(), closed.outline().history(), closed.aborted());
+                });
+                log.tier().copiedEnd(map().reach(log.startOffset()));
+            }
+            if (log.settings().compacts()) compact();
+            for (RemoteSegment each : TierExpiry.needless(catalog.segments(ID), map(), log.earliestOffset(),
+                    Set.of())) {
+                catalog.apply(each.becomes(State.DELETING, 1, nowMs));
+                objects.delete(each);
+                catalog.apply(each.becomes(State.DELETED, 1, nowMs));
+            }
+        } catch (StoreFault _) {
+            // The next call goes on from what the catalog says.
+        }
+        log.removeOld(nowMs);
+        log.checkInvariants();
+    }
+
+    private void compact() {
+        try (var compaction = TierCompaction.ifDue(
+                reader(), map(), log.earliestOffset(), log.startOffset(), log.settings(), nowMs)) {
+            if (compaction == null) return;
+            for (var each : compaction.plan(new Cleaning.Limits(1000, 1 << 20),
+                    log.abortedTransactions(0, compaction.end()), log.tier().history(), nowMs)) {
+                write(each.outline(), SegmentNotes.COMPACTED, compaction.content(each));
+            }
+        }
+    }
+
+    /// What a reader of committed records sees: `key=value`, or the key alone for a tombstone.
+    private List<String> committed() {
+        var seen = new ArrayList<String>();
+        var records = new Records();
+        for (long offset = log.earliestOffset(); offset < log.lastStableOffset(); ) {
+            RemoteRun run = offset < log.startOffset()
+                    ? reader().read(map(), offset, log.abortedTransactions(offset, map().at(offset).to()))
+                    : new RemoteRun(offset, -1, Written.bytes(log.read(offset, 1, true, log.endOffset())),
+                            log.abortedTransactions(offset, log.endOffset()));
+            for (var all = new Batches().over(run.batches()); all.next(); offset = all.batch().nextOffset()) {
+                Batch batch = all.batch();
+                boolean isAborted = run.aborted().stream().anyMatch(each -> each.producerId() == batch.producerId()
+                        && each.firstOffset() <= batch.baseOffset() && batch.baseOffset() <= each.lastOffset());
+                for (records.over(batch); !isAborted && !batch.isControl() && records.next(); ) {
+                    seen.add(new String(records.keyBytes(), StandardCharsets.UTF_8) + (!records.hasValue() ? ""
+                            : "=" + new String(records.valueBytes(), StandardCharsets.UTF_8)));
+                }
+            }
+        }
+        return seen;
+    }
+
+    private void append(String record, Head head) {
+        String[] parts = record.split("=");
+        var builder = new BatchBuilder();
+        builder.append(nowMs, parts[0].getBytes(StandardCharsets.UTF_8),
+                parts.length == 1 ? null : parts[1].getBytes(StandardCharsets.UTF_8));
+        assertTrue(Written.append(log, builder.build(head)) instanceof Appended.At);
+        log.highWatermark(log.endOffset());
+    }
+
+    /// Writes values and tombstones, some in transactions that span segments, and tends the tier in between.
+    private void live(long seed, BiConsumer<List<String>, List<String>> compare) {
+        var chance = new java.util.Random(seed);
+        var written = new ArrayList<String>();
+        for (int round = 0; round < 24; round++, nowMs += 400) {
+            boolean isTransaction = chance.nextBoolean();
+            boolean commits = !isTransaction || chance.nextBoolean();
+            for (int i = 0, count = 1 + chance.nextInt(9); i < count; i++) {
+                String record = "k" + chance.nextInt(25) + (chance.nextInt(4) == 0 ? "" : "=" + round + "." + i);
+                append(record, !isTransaction ? Head.DEFAULT
+                        : Head.DEFAULT.withProducer(round, (short) 0, i).withTransactional(true));
+                if (commits) written.add(record);
+                store.oneIn = 30;
+                if (i % 3 == 0) tend();
+            }
+            if (isTransaction) log.appendAsLeader(Written.marker(commits, round, 0), 0, Origin.COORDINATOR, nowMs);
+            log.write();
+            log.highWatermark(log.endOffset());
+            store.oneIn = 0;
+            if (log.settings().compacts() || round % 4 == 3) compare.accept(written, committed());
+        }
+        for (int i = 0; i < 3; i++) tend();
+        assertTrue(log.startOffset() > log.endOffset() * 3 / 4, "most has left the disk");
+        assertEquals(3 * catalog.segments(ID).size(), store.objects.size(), "nothing is left lying about");
+    }
+
+    private static TieredLogTest on(long seed, SegmentObjects.Form form) {
+        var test = new TieredLogTest();
+        test.store = new FaultyStore(seed);
+        test.objects = new SegmentObjects(test.store, form, 1 << 20);
+        return test;
+    }
+
+    @Test
+    void whatWasCommittedIsReadInEveryFormWhateverTheStoreDid() throws Exception {
+        KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
+        rsa.initialize(1536);
+        var keys = Map.of("key", rsa.generateKeyPair());
+        on(1, PLAIN).live(1, (written, read) -> assertEquals(written, read));
+        on(2, new SegmentObjects.Form("", 150, true, true, null, keys)).live(2, (w, read) -> assertEquals(w, read));
+        on(3, new SegmentObjects.Form("", 150, true, false, "key", keys)).live(3, (w, read) -> assertEquals(w, read));
+    }
+
+    private static Map<String, String> table(List<String> records) {
+        var table = new TreeMap<String, String>();
+        for (String each : records) table.compute(each.split("=")[0], (_, _) -> each.contains("=") ? each : null);
+        return table;
+    }
+
+    @Test
+    void compactionNeitherLosesAValueNorBringsAKeyBackWhereverItIsCutOff() {
+        for (long seed = 0; seed < 3; seed++) {
+            TieredLogTest test = on(seed, PLAIN);
+            test.log.settings(TIERED.withCleanup(false, true)
+                    .withCompaction(new LogSettings.Compaction(0, 0, Long.MAX_VALUE, 1000)));
+            test.live(seed, (written, read) -> assertEquals(table(written), table(read)));
+            assertTrue(test.committed().size() < 45, "25 keys, and what is on the disk: " + test.committed());
+            assertNull(test.log.cleaning(new Cleaning.Limits(1000, 1 << 20), test.nowMs));
+        }
+    }
+
+    private void fill() {
+        for (int i = 0; i < 30; i++) append("k=" + i, Head.DEFAULT.withProducer(5, (short) 0, i));
+    }
+
+    @Test
+    void nothingLeavesTheDiskThatIsNotCopiedHoweverOldItIs() {
+        log.settings(TIERED.withRetention(1, 1).withTiering(new Tiering(true, true, false, 1, 1, 0, -1)));
+        fill();
+        store.oneIn = 1;
+        nowMs += 1_000_000;
+        tend();
+        assertEquals(0, log.startOffset());
+    }
+
+    @Test
+    void theStartAndTheEpochsOutliveARestartAndAMoveToAnotherDirectory() {
+        fill();
+        log.raiseStart(2);
+        tend();
+        long local = log.startOffset();
+        Written.close(log);
+        log = Written.reopened(disk, TIERED, new OpeningHints(true, 30, log.tier().deletedBefore(), 30, nowMs));
+        SimDisk other = Written.disk();
+        Log copy = Written.used(other, Succession.create(other, LogName.future(Written.PARTITION, Uuid.ONE), log,
+                nowMs));
+        copy.truncateFully(local, nowMs);
+        while (copy.endOffset() < 30) {
+            copy.appendAsFollower(Written.bytes(log.read(copy.endOffset(), 1000, true, 30)), 0, nowMs);
+            copy.write();
+        }
+        Succession.complete(copy, log);
+        for (Log each : List.of(log, copy)) {
+            assertEquals(List.of(2L, local), List.of(each.earliestOffset(), each.startOffset()));
+            assertEquals(0, each.epochAt(2));
+        }
+    }
+
+    @Test
+    void aLogBegunBehindTheTierKnowsProducersAndEpochsEvenAfterACrash() {
+        fill();
+        tend();
+        RemoteSegment last = map().at(map().end() - 1).segment();
+        TierReader.Past past = reader().past(last);
+        SimDisk other = Written.disk();
+        Log begun = Written.create(other, TIERED);
+        begun.truncateFully(last.end(), nowMs);
+        begun.tier().continueFrom(past.history(), past.producers());
+        Written.flush(begun);
+        begun = Written.reopened(other, TIERED, OpeningHints.unclean(nowMs));
+        assertEquals(0, begun.earliestOffset());
+        assertEquals(0, begun.epochAt(0));
+        assertEquals(new Appended.OutOfOrder((int) last.end(), 99), Written.append(begun, Written.from(5, 0, 99, "x")));
+    }
+
+    @Test
+    void aDamagedCopyIsNotServed() {
+        fill();
+        tend();
+        store.objects.get(store.objects.keySet().stream().filter(key -> key.endsWith(".log")).findFirst().get())[65] ^= 1;
+        assertThrows(Malformed.class, () -> reader().read(map(), 0, List.of()));
+    }
+
+    @Test
+    void theStoreAloneTellsWhatTheCatalogDid() {
+        fill();
+        tend();
+        assertEquals(catalog.segments(ID).stream().map(RemoteSegment::started).toList(),
+                objects.find(ID, _ -> false).stream().map(RemoteSegment::started).toList());
+    }
+}
