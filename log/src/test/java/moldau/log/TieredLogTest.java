@@ -254,7 +254,8 @@ final class TieredLogTest {
     void aDamagedCopyIsNotServed() {
         fill();
         tend();
-        store.objects.get(store.objects.keySet().stream().filter(key -> key.endsWith(".log")).findFirst().get())[65] ^= 1;
+        String first = store.objects.keySet().stream().filter(key -> key.endsWith(".log")).findFirst().orElseThrow();
+        store.objects.get(first)[65] ^= 1;
         assertThrows(Malformed.class, () -> reader().read(map(), 0, List.of()));
     }
 

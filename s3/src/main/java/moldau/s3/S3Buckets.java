@@ -51,7 +51,7 @@ public final class S3Buckets implements ObjectStore.Buckets {
         try {
             return EnvironmentVariableCredentialsProvider.create().resolveCredentials();
         } catch (SdkException e) {
-            throw new IllegalArgumentException("there are no credentials for the tier's bucket: set"
+            throw new IllegalArgumentException("there are no credentials; set"
                     + " rsm.config.storage.aws.access.key.id and rsm.config.storage.aws.secret.access.key, or"
                     + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment", e);
         }

@@ -14,6 +14,7 @@ import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.config.TieringSettings;
 import moldau.broker.partition.Throttle;
@@ -55,7 +56,7 @@ public final class BrokerTier {
     private volatile Settings settings;
 
     /// @return null if the node's settings name no tier
-    /// @throws IllegalArgumentException if they name one that cannot be had
+    /// @throws SettingsRefused if they name one that cannot be had
     public static BrokerTier open(World world, NodeSettings node) {
         TierStoreSettings.Place place = TierStoreSettings.place(node.settings());
         if (place == TierStoreSettings.Place.NOWHERE) return null;
@@ -94,18 +95,23 @@ public final class BrokerTier {
 
     private static ObjectStore bucket(World world, Settings store) {
         ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
-                new IllegalArgumentException("the tier is a bucket, and the client for S3 is not installed: its jars"
-                        + " belong in lib/s3"));
+                SettingsRefused.because("The tier is a bucket, and the client for S3 is not installed: its jars"
+                        + " belong in lib/s3."));
         // Few stores beside Amazon's have a host name for each bucket.
         boolean isPathStyle = store.isGiven(TierStoreSettings.PATH_STYLE)
                 ? store.get(TierStoreSettings.PATH_STYLE) : store.isGiven(TierStoreSettings.ENDPOINT);
-        return buckets.open(new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
+        var bucket = new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
                 store.get(TierStoreSettings.REGION), store.find(TierStoreSettings.ENDPOINT).orElse(null), isPathStyle,
                 store.find(TierStoreSettings.KEY_ID).map(Secret::reveal).orElse(null),
                 store.find(TierStoreSettings.KEY_SECRET).orElse(null),
                 store.find(TierStoreSettings.SESSION_TOKEN).orElse(null),
                 store.find(TierStoreSettings.STORAGE_CLASS).orElse(null), store.get(TierStoreSettings.PART_BYTES),
-                store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS)));
+                store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS));
+        try {
+            return buckets.open(bucket);
+        } catch (IllegalArgumentException e) {
+            throw SettingsRefused.because("The tier's bucket cannot be used: " + e.getMessage());
+        }
     }
 
     private static SegmentObjects.Form form(World world, Settings store) {
@@ -115,8 +121,8 @@ public final class BrokerTier {
                 keys.put(pair, ChunkSeal.keyPair(pem(world, store, pair, "public"),
                         pem(world, store, pair, "private")));
             } catch (GeneralSecurityException | DiskFault | IllegalArgumentException e) {
-                throw new IllegalArgumentException("the files of the tier's key pair '" + pair
-                        + "' are not the two halves of one RSA key of 2048 bits or more: " + e.getMessage(), e);
+                throw SettingsRefused.because("The files of the tier's key pair '" + pair
+                        + "' are not the two halves of one RSA key of 2048 bits or more: " + e.getMessage());
             }
         }
         return new SegmentObjects.Form(store.get(TierStoreSettings.KEY_PREFIX),

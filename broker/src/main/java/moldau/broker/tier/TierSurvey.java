@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.log.Log;
@@ -48,23 +49,42 @@ final class TierSurvey {
         }
         TieredId forebear = forebear();
         var found = new ArrayList<RemoteSegment>();
+        var inherited = new ArrayList<RemoteSegment>();
         all.tier.followers.run(null, () -> {
-            if (forebear != null) {
-                all.tier.objects.find(forebear, known::contains).forEach(each -> found.add(each.adoptedBy(tiered.id)));
-            }
             found.addAll(all.tier.objects.find(tiered.id, known::contains));
+            if (forebear != null) inherited.addAll(all.tier.objects.find(forebear, known::contains));
         }, all.shard.loop(), failure -> {
             if (failure != null) all.steps.warn("look into", tiered.id, failure);
-            if (failure != null) done.accept(false);
-            else tell(found, 0, isTold -> {
+            if (failure != null || tiered.catalog() == null) {
+                done.accept(false);
+                return;
+            }
+            adopt(inherited, found);
+            tell(found, 0, isTold -> {
                 if (isTold && isEmpty) begin(done);
                 else done.accept(isTold);
             });
         });
     }
 
-    /// Only for a log that is empty, or that begins behind a gap. One with records of its own from 0 on takes nothing
-    /// over, and no topic takes the segments of one that lives.
+    /// Puts `inherited` before `found`, unless the topic has records of its own at their offsets: they would be hidden.
+    private void adopt(List<RemoteSegment> inherited, List<RemoteSegment> found) {
+        if (inherited.isEmpty()) return;
+        long start = inherited.stream().mapToLong(RemoteSegment::start).min().orElseThrow();
+        long end = inherited.stream().mapToLong(RemoteSegment::end).max().orElseThrow();
+        Log log = tiered.partition.log();
+        boolean hasOwn = log.endOffset() > 0 && log.startOffset() < end
+                || Stream.concat(found.stream(), tiered.catalog().segments(tiered.id).stream())
+                        .anyMatch(each -> !each.notes().isAdopted() && each.start() < end && each.end() > start);
+        if (hasOwn) {
+            LOG.error("{} takes nothing over by moldau.remote.restore, as it has records of its own below offset {}",
+                    tiered.id, end);
+        } else {
+            found.addAll(0, inherited.stream().map(each -> each.adoptedBy(tiered.id)).toList());
+        }
+    }
+
+    /// No topic takes the segments of one that lives.
     private TieredId forebear() {
         TieredId named = all.tier.forebear(tiered.id);
         return named == null || all.shard.image().topic(named.topicId()) != null ? null : named;

@@ -38,6 +38,8 @@ public interface ObjectStore extends AutoCloseable {
     /// Makes the stores of S3's protocol, whose client is a module of its own.
     interface Buckets {
         /// Asks nobody anything yet.
+        ///
+        /// @throws IllegalArgumentException if there are no credentials, or the endpoint is none
         ObjectStore open(Bucket bucket);
     }
 

@@ -149,8 +149,8 @@ class TierInABucketTest {
         clients.write("both", 50 * SEGMENT, 51 * SEGMENT);
         startBroker(1, "empty");
         for (String topic : List.of("both", "__remote_log_metadata")) {
-            await("broker 1 in sync", () -> clients.admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic)
-                    .partitions().stream().allMatch(each -> each.isr().size() == 2));
+            await("broker 1 in sync", () -> clients.admin.describeTopics(List.of(topic)).allTopicNames().get()
+                    .get(topic).partitions().stream().allMatch(each -> each.isr().size() == 2));
         }
         // Only a replica whose new directory the controller knows is elected.
         try (var fresh = clients.consumer("both", "read_committed")) {
@@ -164,7 +164,8 @@ class TierInABucketTest {
         await("broker 1 to lead", () -> partition(clients, "both").leader() != null
                 && partition(clients, "both").leader().id() == 1);
         var both = new TopicPartition("both", 0);
-        List<ProducerState> producers = clients.admin.describeProducers(List.of(both)).all().get().get(both).activeProducers();
+        List<ProducerState> producers =
+                clients.admin.describeProducers(List.of(both)).all().get().get(both).activeProducers();
         assertEquals(2, producers.size(), "one of them wrote the first record only");
         clients.write("both", 51 * SEGMENT, 55 * SEGMENT);
         clients.awaitLocalStart("both", 52 * SEGMENT);
