@@ -117,7 +117,7 @@ public final class StreamsSettings {
                     .note("Whether brokers may ask for metrics."));
     public static final Setting<Boolean> ENABLE_TRANSACTIONAL_STATESTORES =
             TABLE.add(ofBoolean(StreamsConfig.TRANSACTIONAL_STATE_STORES_CONFIG, false).low()
-                    .note("Whether stores keep changes apart until they are committed."));
+                    .note("Without effect: stores on disk always keep changes apart until they are committed."));
     public static final Setting<Boolean> ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING =
             TABLE.add(ofBoolean(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG, false).high()
                     .note("Whether internal topics and stores without a given name are refused."));

@@ -39,7 +39,7 @@ class StateBenchmark {
                     + "|zstd|snappy|aircompressor");
     /// For which brokers have a new group wait unless told otherwise. It is no part of a replay.
     private static final long NEW_GROUP_MS = 3_000;
-    private static final long WORK_MS = 3_000;
+    private static final long WORK_MS = Long.getLong("work.ms", 3_000);
     private static final long PATIENCE_MS = 600_000;
 
     @TempDir

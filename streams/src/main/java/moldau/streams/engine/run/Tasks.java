@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -236,8 +237,14 @@ final class Tasks {
     /// @return those whose state is of topics that have been deleted and made anew
     private Set<TaskId> ofFormerTopics(List<HeldTask> fresh) {
         List<HeldTask> onDisk = fresh.stream().filter(each -> !each.task.files().isEmpty()).toList();
-        Map<String, String> ids = ChangelogIds.now(application.admin(),
-                onDisk.stream().flatMap(each -> topics(each).stream()).collect(Collectors.toSet()));
+        Set<String> topics = onDisk.stream().flatMap(each -> topics(each).stream()).collect(Collectors.toSet());
+        Map<String, String> ids = ChangelogIds.now(application.admin(), topics);
+        if (ids.size() < topics.size()) {
+            // A broker may not have heard of a topic that has just been made. The question for offsets waits for it.
+            application.admin().offsets(topics.stream().map(each -> new TopicPartition(each, 0)).toList(),
+                    Admin.LATEST);
+            ids = ChangelogIds.now(application.admin(), topics);
+        }
         Set<TaskId> strange = new TreeSet<>();
         for (HeldTask each : onDisk) {
             Path directory = application.directory().of(each.id);

@@ -23,12 +23,6 @@ public interface ManagedStore extends StateStore {
     /// Drops held back changes, and gives back the thread's memory that they took.
     default void forget() {}
 
-    /// Many changes follow, which cost less at once than one after the other. Nobody reads them before [#apply].
-    default void gather() {}
-
-    /// Makes the changes since [#gather].
-    default void apply() {}
-
     /// Closes the store without saying that its content is whole: what it has on disk may belong to work that was
     /// never committed.
     default void abandon() {
