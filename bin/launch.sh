@@ -88,7 +88,7 @@ progress() {
       step "$((++modules))/${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
     elif [[ $line == *"Downloaded from "* ]]; then
       if ((++fetched % 50 == 1)); then step "fetching libraries and Maven's plug-ins: $fetched so far"; fi
-    elif [[ $line == *[A-Za-z]*[A-Za-z]* && $line != *"[INFO]"* && $line != *"[WARNING]"* ]]; then
+    elif [[ $line == *[A-Za-z][A-Za-z]* && $line != *"[INFO]"* && $line != *"[WARNING]"* ]]; then
       say "$line"
     fi
   done
