@@ -60,6 +60,7 @@
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <gson.version>2.15.0</gson.version>
     <msgpack.version>0.9.12</msgpack.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <awssdk.version>2.59.7</awssdk.version>
@@ -162,6 +163,13 @@
         <exclusions>
           <exclusion><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></exclusion>
           <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Protobuf's JSON would bring one of 2021 to the programs that have a node in them. -->
+      <dependency>
+        <groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId><version>${msgpack.version}</version></dependency>

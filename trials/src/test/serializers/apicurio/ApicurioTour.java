@@ -19,7 +19,9 @@ public class ApicurioTour {
                 "value.serializer", "io.apicurio.registry.serde.avro.AvroKafkaSerializer",
                 "value.deserializer", "io.apicurio.registry.serde.avro.AvroKafkaDeserializer",
                 "apicurio.registry.use-specific-avro-reader", "true", "auto.offset.reset", "earliest");
-        List<Map<String, Object>> ways = List.of(Map.of("apicurio.registry.auto-register", "true"),
+        // Version 2 looks nested records up as references, so it has to register them so.
+        List<Map<String, Object>> ways = List.of(
+                Map.of("apicurio.registry.auto-register", "true", "apicurio.registry.dereference-schema", "false"),
                 Map.of("apicurio.registry.find-latest", "true"), Map.of());
         long total = 0;
         for (Map<String, Object> way : ways) {

@@ -1,13 +1,15 @@
 package moldau.console.api;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import moldau.console.http.Refusal;
+import moldau.registry.json.JsonFields;
 
 /// Fields of what a page sent. What is missing or of another kind is named.
 record Given(Map<String, Object> fields) {
     static Given of(byte[] sent) {
-        return new Given(Tree.object(sent));
+        return new Given(JsonFields.read(new String(sent, StandardCharsets.UTF_8)).all());
     }
 
     String text(String name, String otherwise) {

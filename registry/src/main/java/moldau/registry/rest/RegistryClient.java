@@ -53,7 +53,7 @@ public final class RegistryClient {
                     answer -> SchemaDefinition.of(JsonFields.of(answer)));
         } catch (RegistryError e) {
             // Other registries find it only if it does stand there.
-            if (e.status() != RegistryError.NO_PATH || subject.isEmpty() || registry instanceof LocalRegistry) throw e;
+            if (e.status() != RegistryError.NO_PATH || subject.isEmpty()) throw e;
             return byId(id, "");
         }
     }

@@ -86,7 +86,12 @@ final class SubjectsApi {
 
     private static Object byId(RestCall call) {
         SubjectVersion found = withId(call).getFirst();
-        Map<String, Object> json = found.definition().withText(text(call, found)).into(PlainJson.object());
+        // Who has only an id may not know the context in which its references are meant.
+        List<SchemaDefinition.Use> references = found.definition().references().stream()
+                .map(each -> each.subject().startsWith(":.") ? each : new SchemaDefinition.Use(each.name(),
+                        SubjectNames.in(found.context(), each.subject()), each.version())).toList();
+        Map<String, Object> json = found.definition().withText(text(call, found)).withReferences(references)
+                .into(PlainJson.object());
         if (call.flag("fetchMaxId")) json.put("maxId", call.subjects().highestIds().get(found.context()));
         return json;
     }

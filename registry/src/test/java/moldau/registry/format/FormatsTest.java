@@ -170,6 +170,7 @@ class FormatsTest {
         assertEquals("040200" + "0803", hex(order, "{'count':3}", "shop.Order.Line"));
         assertEquals("{'count':3}", json(order, "0402000803"));
         assertEquals("{'order_id':'7','lines':{}}", json(order, "070a054f72646572" + "0807"), "as Apicurio begins");
+        assertEquals("{'amount':2.0}", json(parse(SchemaType.PROTOBUF, MONEY), "090000000000000040"), "as kafkajs");
         String whole = "{'order_id':'7','lines':{'a':{'count':0}},'note':'','at':'2026-01-02T03:04:05Z',"
                 + "'card':{'amount':1.5}}";
         assertEquals(whole, json(order, hex(order, whole, "Order")));
