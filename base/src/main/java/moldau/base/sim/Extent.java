@@ -37,7 +37,7 @@ final class Extent {
         if (wanted < size) {
             Arrays.fill(bytes, wanted, size, (byte) 0);
         } else if (wanted > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(wanted, 2 * bytes.length));
+            bytes = Arrays.copyOf(bytes, Math.max(wanted, bytes.length + bytes.length / 4));
         }
         size = wanted;
     }
