@@ -43,7 +43,7 @@ public final class Flush {
     /// but recovery has to read it again, and so to find the epochs.
     private boolean complete = true;
     /// The active segment of a log that is closed for good, or null.
-    Segment closing;
+    private Segment closing;
     ByteBuffer snapshot;
     Path snapshotPath;
 
@@ -66,6 +66,15 @@ public final class Flush {
             long next = segments.get(i + 1).baseOffset;
             if (snapshots.has(next)) files.add(snapshots.path(next));
         }
+    }
+
+    /// No recovery follows that would make the indexes of the active segment anew. The others are hints, but without
+    /// that of aborted transactions their records would be read as committed (I36). Its file may be new.
+    void closes(Segment active) {
+        closing = active;
+        if (active.txnIndex == null) return;
+        files.add(active.txnIndex.handle.path);
+        syncsDirectory = true;
     }
 
     /// Offset up to which all will be on the platter.

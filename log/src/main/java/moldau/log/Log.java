@@ -554,7 +554,7 @@ public final class Log {
         Flush flush = flush();
         if (flush == null && told && !active.isChanged()) return null;
         if (flush == null) flush = durable.emptyFlush();
-        flush.closing = active;
+        flush.closes(active);
         flush.syncsEpochs = !epochs.isFileStart();
         if (!told) flush.snapshot = ProducerSnapshot.encode(producers.all());
         if (!told) flush.snapshotPath = snapshots.path(end);

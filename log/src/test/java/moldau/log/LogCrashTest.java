@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Path;
+import moldau.base.sim.Chance;
 import moldau.base.sim.CrashPoints;
 import moldau.base.sim.SimDisk;
 import moldau.wire.Uuid;
@@ -120,6 +121,27 @@ final class LogCrashTest {
         }
 
         visit(points, List.of(all));
+    }
+
+    /// After a clean stop no recovery makes the index of aborted transactions anew, so it has to be on the platter.
+    @Test
+    void whatWasAbortedStaysSoWhenThePowerGoesAfterACleanStop() {
+        LogSettings settings = TINY.withSegmentBytes(1000);
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk own = Written.disk();
+            Log log = Written.create(own, settings);
+            append(log, Written.transactional(5, 0, 0, "aborted"));
+            Written.flush(log);
+            log.appendAsLeader(Written.marker(false, 5, 0), 0, Origin.COORDINATOR, NOW);
+            assertTrue(log.write());
+            if (seed % 2 == 0) Written.flush(log);
+            log.close().run();
+            own.cutPower(new Chance(seed, "crash", 0));
+
+            Log again = Written.reopened(own, settings, new OpeningHints(true, 2, 0, 2, 0, NOW));
+
+            assertEquals(List.of(new AbortedTransaction(5, 0, 1, 2)), again.abortedTransactions(0, 2), "seed " + seed);
+        }
     }
 
     @Test
