@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.terminal.Exit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau cluster`, with real processes.
+@Tag("long")
 class ClusterTest {
     private static final int PORT = 21_092;
 

@@ -22,6 +22,7 @@ import moldau.base.os.OsWorld;
 import moldau.streams.Topology;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.processor.TaskId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,6 +41,7 @@ import moldau.broker.config.NodeSettings;
 /// by foreign key, whose sub-topologies write to each other, and each tenth loses a source topic in the end.
 ///
 /// `-Dstreams.programs=500` tries more of them, `-Dstreams.from=77` begins elsewhere.
+@Tag("long")
 class RandomClusterTest {
     private static final int PROGRAMS = Integer.getInteger("streams.programs", 20);
     private static final int FROM = Integer.getInteger("streams.from", 0);

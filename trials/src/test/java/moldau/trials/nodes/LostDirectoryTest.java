@@ -17,11 +17,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One of a broker's log directories goes away while it runs (KIP-112, KIP-858): its replicas are led
 /// and followed elsewhere, the broker goes on with the others, and has all again after a restart.
+@Tag("long")
 class LostDirectoryTest {
     private static final int PARTITIONS = 6;
 

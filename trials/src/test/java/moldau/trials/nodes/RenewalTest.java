@@ -35,6 +35,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Certificates of all nodes are renewed and a user gets another password while records are written and read: none is
 /// lost, refused or doubled.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("long")
 class RenewalTest {
     private static final String JAAS = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
     private static final int NODES = 2;

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three replicas in three processes: what was acknowledged stays, whoever dies.
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("long")
 class ReplicationTest {
     @TempDir
     Path dir;

@@ -31,6 +31,7 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Who does not belong is refused, is told why, and costs nobody anything: each row with the answer expected. Tokens of
 /// an issuer are in `TokensTest`.
+@Tag("long")
 class BadCallersTest {
     private static final String MODULE = "org.apache.kafka.common.security.";
     private static final String SECRET = "canary-of-bad-callers";

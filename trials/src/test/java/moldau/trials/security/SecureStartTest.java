@@ -21,10 +21,12 @@ import moldau.trials.nodes.FreePort;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau --secure`, as somebody types it who has nothing yet.
+@Tag("long")
 class SecureStartTest {
     private static final Pattern PASSWORD = Pattern.compile("user +admin, password (\\S+)");
 

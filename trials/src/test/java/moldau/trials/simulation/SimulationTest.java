@@ -14,10 +14,12 @@ import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Every promise is kept in the seeds of each build; more run with `./moldau simulate swarm`.
+@Tag("long")
 class SimulationTest {
     private static final int SEEDS = 20;
     private static final int MOVING_SEEDS = 4;
