@@ -9,6 +9,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.Links;
+import moldau.console.operate.Plan;
 
 /// `moldau balance --plan|--apply`: evens out how many partitions brokers hold and lead. With
 /// `--replicas` what has fewer gets so many first, as after a cluster has grown.

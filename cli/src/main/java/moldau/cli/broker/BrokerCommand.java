@@ -11,6 +11,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
+import moldau.console.operate.Plan;
 import moldau.wire.message.MetadataResponse;
 
 /// `moldau broker ls|drain`.

@@ -4,7 +4,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.cli.session.ClusterClients;
@@ -16,8 +15,9 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
 import moldau.client.net.Links;
+import moldau.console.operate.Plan;
+import moldau.console.operate.ReplicaCensus;
 import moldau.wire.Errors;
-import moldau.wire.message.MetadataResponse;
 
 /// A plan shown, and done: what leads and holds partitions now, the moves, their progress, and the
 /// elections that let preferred leaders lead.
@@ -28,7 +28,7 @@ final class Moving {
 
     private final Terminal terminal;
     private final ClusterClients cluster;
-    private final Set<TopicPartition> leaderless = new TreeSet<>();
+    private Set<TopicPartition> leaderless = Set.of();
 
     Moving(Terminal terminal, ClusterClients cluster) {
         this.terminal = terminal;
@@ -36,17 +36,9 @@ final class Moving {
     }
 
     Plan plan() {
-        MetadataResponse now = cluster.admin().links().metadata(null, false);
-        var replicas = new TreeMap<TopicPartition, List<Integer>>();
-        leaderless.clear();
-        for (MetadataResponse.Topic topic : now.topics()) {
-            for (MetadataResponse.Partition each : topic.partitions()) {
-                var partition = new TopicPartition(topic.name(), each.partitionIndex());
-                replicas.put(partition, each.replicaNodes());
-                if (each.leaderId() < 0) leaderless.add(partition);
-            }
-        }
-        return new Plan(replicas, now.brokers().stream().map(MetadataResponse.Broker::nodeId).toList());
+        ReplicaCensus census = ReplicaCensus.of(cluster.admin());
+        leaderless = census.leaderless();
+        return census.plan();
     }
 
     /// Partitions that had no leader when the plan was made: there is nobody to copy them from.
@@ -132,21 +124,8 @@ final class Moving {
 
         /// @param isAll whether the largest replica counts for each that is wanted, or what each has
         private long bytes(boolean isAll) {
-            var sizes = new TreeMap<TopicPartition, TreeMap<Integer, Long>>();
-            for (MetadataResponse.Broker broker : cluster.admin().links().metadata(List.of(), false).brokers()) {
-                for (var dir : cluster.admin().replicas().logDirs(broker.nodeId())) {
-                    for (var topic : dir.topics()) {
-                        for (var each : topic.partitions()) {
-                            var partition = new TopicPartition(topic.name(), each.partitionIndex());
-                            if (!wanted.containsKey(partition)) continue;
-                            sizes.computeIfAbsent(partition, _ -> new TreeMap<>())
-                                    .put(broker.nodeId(), each.partitionSize());
-                        }
-                    }
-                }
-            }
             long sum = 0;
-            for (var each : sizes.entrySet()) {
+            for (var each : ReplicaCensus.sizes(cluster.admin(), wanted.keySet()).entrySet()) {
                 long most = each.getValue().values().stream().mapToLong(Long::longValue).max().orElse(0);
                 for (int broker : wanted.get(each.getKey())) {
                     sum += isAll ? most : each.getValue().getOrDefault(broker, 0L);

@@ -1,38 +1,26 @@
 package moldau.cli.topic;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
-import moldau.wire.message.DescribeProducersResponse.Producer;
+import moldau.console.operate.Holdup;
 
 /// What `moldau topic describe` says of transactions that stay open: who reads committed records gets
 /// nothing that comes after them.
 final class HeldBack {
-    private static final byte READ_COMMITTED = 1;
-    /// Others are about to end.
-    private static final long LONG_MS = 10_000;
-
     private HeldBack() {}
-
-    private record Open(TopicPartition partition, Producer producer, long sinceMs) {}
 
     /// @param ends where those read who read everything
     static void print(PrintStream out, Admin admin, SortedMap<TopicPartition, Long> ends) {
-        List<Open> open;
-        Map<Long, TransactionStates.Described> known;
+        long nowMs = System.currentTimeMillis();
+        List<Holdup> open;
         try {
-            open = open(admin, ends);
-            var ids = new TreeSet<Long>();
-            for (Open each : open) ids.add(each.producer.producerId());
-            known = admin.transactions().known(ids);
+            open = Holdup.in(admin, Holdup.waiting(admin, ends).keySet()).stream()
+                    .filter(each -> each.silentMs(nowMs) >= Holdup.LONG_MS).toList();
         } catch (Refused mayNotKnow) {
             // To describe a topic one need not have the right to see who writes to it.
             return;
@@ -40,38 +28,21 @@ final class HeldBack {
         if (open.isEmpty()) return;
         out.println();
         out.println("Readers of committed records are held back:");
-        for (Open each : open) {
-            out.println("  partition " + each.partition.partition() + " at " + each.producer.currentTxnStartOffset()
-                    + ", for " + each.sinceMs / 1_000 + " s, by " + blame(each, known.get(each.producer.producerId())));
+        for (Holdup each : open) {
+            out.println("  partition " + each.partition().partition() + " at " + each.producer().currentTxnStartOffset()
+                    + ", for " + each.silentMs(nowMs) / 1_000 + " s, by " + blame(each));
         }
     }
 
-    private static List<Open> open(Admin admin, SortedMap<TopicPartition, Long> ends) {
-        var wanted = new TreeMap<TopicPartition, Long>();
-        ends.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
-        Map<TopicPartition, Admin.Position> stable = admin.offsets(wanted, READ_COMMITTED);
-        long nowMs = System.currentTimeMillis();
-        var open = new ArrayList<Open>();
-        for (TopicPartition partition : ends.keySet()) {
-            if (!stable.containsKey(partition) || stable.get(partition).offset() >= ends.get(partition)) continue;
-            for (Producer each : admin.transactions().producers(partition, TransactionStates.LEADER)) {
-                long sinceMs = nowMs - each.lastTimestamp();
-                boolean isOpen = each.currentTxnStartOffset() >= 0 && sinceMs >= LONG_MS;
-                if (isOpen) open.add(new Open(partition, each, sinceMs));
-            }
-        }
-        return open;
-    }
-
-    /// @param known null if no coordinator knows the producer
-    private static String blame(Open open, TransactionStates.Described known) {
-        if (known != null && known.has(open.partition)) {
+    private static String blame(Holdup open) {
+        TransactionStates.Described known = open.coordinated();
+        if (known != null) {
             String id = known.transaction().transactionalId();
             return id + ", which ends within " + known.transaction().transactionTimeoutMs() / 1_000
                     + " s of its begin; moldau txn abort " + id + " ends it now";
         }
-        return "producer " + open.producer.producerId() + ", whose transaction nobody will end; this does:"
-                + "\n    kafka-transactions.sh abort --topic " + open.partition.topic() + " --partition "
-                + open.partition.partition() + " --start-offset " + open.producer.currentTxnStartOffset();
+        return "producer " + open.producer().producerId() + ", whose transaction nobody will end; this does:"
+                + "\n    kafka-transactions.sh abort --topic " + open.partition().topic() + " --partition "
+                + open.partition().partition() + " --start-offset " + open.producer().currentTxnStartOffset();
     }
 }

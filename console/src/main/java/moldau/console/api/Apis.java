@@ -15,7 +15,12 @@ public final class Apis {
         var views = new Views(cluster);
         new ClusterApi(cluster, views, release, pages, memory).answerOn(routes);
         new HistoryApi(views, memory).answerOn(routes);
-        new TopicApi(cluster, views).answerOn(routes);
+        var topics = new TopicApi(cluster, views);
+        topics.answerOn(routes);
+        new SettingApi(cluster, views, topics::forget).answerOn(routes);
+        new MoveApi(cluster, views).answerOn(routes);
+        new TransactionApi(cluster, views).answerOn(routes);
+        new AccessApi(cluster).answerOn(routes);
         new RecordApi(cluster).answerOn(routes);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);

@@ -126,12 +126,22 @@ public final class Cluster implements AutoCloseable {
         };
     }
 
+    /// For a part of a page: who may not know it is told so there, and sees the rest.
+    static Map<String, Object> ifAllowed(Supplier<Map<String, Object>> part) {
+        try {
+            return part.get();
+        } catch (Refused e) {
+            if (status(e) == 403) return Map.of("denied", e.words());
+            throw e;
+        }
+    }
+
     private static int status(Refused e) {
         return switch (e.code()) {
             // Whoever was let in before is not any more.
             case Errors.SASL_AUTHENTICATION_FAILED -> e.isByTls() ? 503 : 401;
             case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED,
-                Errors.CLUSTER_AUTHORIZATION_FAILED -> 403;
+                Errors.CLUSTER_AUTHORIZATION_FAILED, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> 403;
             default -> 409;
         };
     }

@@ -57,8 +57,7 @@ final class ClusterApi {
         routes.get("/api/summary", Cluster.explained(this::summary))
                 .get("/api/here", this::here)
                 .get("/api/cluster", Cluster.explained(this::describe))
-                .get("/api/settings", Cluster.explained(this::settings))
-                .post("/api/settings", Cluster.explained(this::change));
+                .get("/api/settings", Cluster.explained(this::settings));
     }
 
     /// What a command needs to reach this cluster from where the node was started.
@@ -309,15 +308,5 @@ final class ClusterApi {
             if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return List.of();
             throw e;
         }
-    }
-
-    /// For all brokers, unless one is named.
-    private void change(Call call) throws IOException {
-        Given given = Given.of(call.body());
-        Settings.change(cluster.admin(), Admin.BROKER, given.text("broker", ""), given);
-        call.json(json -> {
-            json.writeStartObject();
-            json.writeEndObject();
-        });
     }
 }

@@ -2,6 +2,9 @@ package moldau.console.api;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import moldau.console.http.Refusal;
 import moldau.registry.json.JsonFields;
@@ -35,6 +38,33 @@ record Given(Map<String, Object> fields) {
             throw new Refusal(400, name + " is no whole number: " + value);
         }
         throw new Refusal(400, name + " must be a number");
+    }
+
+    /// A number from 0 that has to be there, such as that of a partition.
+    int count(String name) {
+        long number = number(name, -1);
+        if (number < 0 || number > Integer.MAX_VALUE) {
+            throw new Refusal(400, name + " must be a number from 0 to " + Integer.MAX_VALUE);
+        }
+        return (int) number;
+    }
+
+    List<Integer> counts(String name) {
+        return list(name).stream().map(each -> new Given(Collections.singletonMap(name, each)).count(name)).toList();
+    }
+
+    List<Given> objects(String name) {
+        return list(name).stream().map(each -> {
+            if (!(each instanceof Map<?, ?> map)) throw new Refusal(400, name + " must be a list of objects");
+            var object = new HashMap<String, Object>();
+            map.forEach((key, value) -> object.put((String) key, value));
+            return new Given(object);
+        }).toList();
+    }
+
+    private List<Object> list(String name) {
+        if (fields.get(name) instanceof List<?> list) return Collections.unmodifiableList(list);
+        throw new Refusal(400, name + " must be a list");
     }
 
     boolean flag(String name) {

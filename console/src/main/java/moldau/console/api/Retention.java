@@ -21,19 +21,23 @@ final class Retention {
     static final long NEVER = -1;
     private static final long FRESH_NANOS = 30_000_000_000L;
 
-    private static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
+    static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
 
     /// @param ms how old records become; -1 for any age
     /// @param bytes how much of a partition is kept; -1 for all
-    private record Rule(long ms, long bytes) {
+    record Rule(long ms, long bytes) {
         static final Rule NONE = new Rule(-1, -1);
 
         static Rule of(List<DescribeConfigsResponse.Config> configs) {
             var texts = new HashMap<String, String>();
             for (DescribeConfigsResponse.Config each : configs) texts.put(each.name(), each.value());
+            return of(texts);
+        }
+
+        static Rule of(Map<String, String> texts) {
             if (!texts.getOrDefault("cleanup.policy", "").contains("delete")) return NONE;
-            return new Rule(Long.parseLong(texts.getOrDefault("retention.ms", "-1")),
-                    Long.parseLong(texts.getOrDefault("retention.bytes", "-1")));
+            return new Rule(Long.parseLong(texts.getOrDefault("retention.ms", "-1").strip()),
+                    Long.parseLong(texts.getOrDefault("retention.bytes", "-1").strip()));
         }
     }
 

@@ -40,7 +40,7 @@ final class TopicApi {
                 .post("/api/topics", Cluster.explained(this::create))
                 .get("/api/topics/{topic}", Cluster.explained(this::describe))
                 .post("/api/topics/{topic}/delete", Cluster.explained(this::delete))
-                .post("/api/topics/{topic}/settings", Cluster.explained(this::change));
+                .post("/api/topics/{topic}/partitions", Cluster.explained(this::grow));
     }
 
     private void list(Call call) throws IOException {
@@ -193,17 +193,22 @@ final class TopicApi {
         done(call);
     }
 
-    private void change(Call call) throws IOException {
-        Settings.change(cluster.admin(), Admin.TOPIC, call.part("topic"), Given.of(call.body()));
-        done(call);
+    /// `count` is how many it has afterwards; with `"dry": true` the cluster only judges that.
+    private void grow(Call call) throws IOException {
+        Given given = Given.of(call.body());
+        cluster.admin().createPartitions(call.part("topic"), given.count("count"), null, given.flag("dry"));
+        if (!given.flag("dry")) forget();
+        SmallAnswer.send(call, Map.of());
     }
 
     private void done(Call call) throws IOException {
+        forget();
+        SmallAnswer.send(call, Map.of());
+    }
+
+    /// Whoever changed something sees it next.
+    void forget() {
         views.forget();
         keeping.forget();
-        call.json(json -> {
-            json.writeStartObject();
-            json.writeEndObject();
-        });
     }
 }

@@ -1,10 +1,12 @@
 import { $, h, icon, put } from './dom.js';
 import { fmt, name } from './format.js';
 import { frame } from './shell.js';
-import { get, watch } from './api.js';
+import { watch } from './api.js';
 import { params, remember } from './address.js';
-import { copy, say } from './talk.js';
-import { source } from './topic-tables.js';
+import { copy } from './talk.js';
+import { balance, drain, watchMoves } from './moves.js';
+import { ofBrokers, settingList } from './setting-list.js';
+import { watchTransactions } from './transactions.js';
 
 const MISSING_SHOWN = 8;
 const NODE_COLUMNS = [
@@ -17,8 +19,7 @@ const NODE_COLUMNS = [
   ['Disk', ''],
   ['', '.num'],
 ];
-let settings = [],
-  isOnlyChanged = params.get('only') !== 'all';
+const whose = h('select.btn', { 'aria-label': 'Whose settings', hidden: true });
 
 frame('cluster');
 
@@ -119,75 +120,30 @@ function told(it) {
     put($('quorum'), ...it.quorum.voters.map((each) => voter(each, it.quorum)));
   }
   missing(it);
+  offer(it.nodes);
 }
 
-function conf() {
-  const word = $('q').value.trim().toLowerCase();
-  const some = settings.filter(
-    (each) =>
-      (!isOnlyChanged || each.from !== 'default' || word) &&
-      `${each.name} ${each.what}`.toLowerCase().includes(word),
-  );
-  const choice = ([text, value]) => {
-    const choose = () => {
-      isOnlyChanged = value;
-      remember({ only: value ? '' : 'all' });
-      conf();
-    };
-    return h('button', { 'aria-pressed': String(value === isOnlyChanged), onclick: choose }, text);
-  };
+function offer(nodes) {
+  for (const [id, open] of Object.entries({ balance, drain })) {
+    $(id).disabled = nodes.length < 2;
+    $(id).title = nodes.length < 2 ? 'That takes a second broker' : '';
+    $(id).onclick = () => open(nodes, lookAtMoves);
+  }
+  const up = nodes.filter((each) => each.up).map((each) => `${each.id}`);
+  if (up.join() === [...whose.options].map((each) => each.value).join()) return;
+  const chosen = params.get('broker');
   put(
-    $('only'),
-    ...[
-      ['Changed', true],
-      [`All ${settings.length}`, false],
-    ].map(choice),
+    whose,
+    up.map((id) => h('option', { value: id, selected: id === chosen }, `Broker ${id}`)),
   );
-  const heads = [
-    ['Name', ''],
-    ['Value', ''],
-    ['Comes from', '.wide'],
-    ['What it does', '.wide.roomy'],
-  ];
-  put(
-    $('conf'),
-    h(
-      'div.tr.th',
-      {},
-      heads.map(([text, more]) => h(`span${more}`, {}, text)),
-    ),
-    ...some.map((each) =>
-      h(
-        'div.tr',
-        {},
-        h('span.mono.cut', { title: each.name }, each.name),
-        h(
-          'span.mono.cut',
-          { title: each.value ?? '' },
-          each.value ?? h('span.faint', {}, 'hidden'),
-        ),
-        h('span.wide', {}, source(each.from)),
-        h('span.soft.cut.wide.roomy', { title: each.what }, each.what),
-      ),
-    ),
-  );
-  if (!some.length)
-    $('conf').append(
-      h(
-        'p.pad.faint',
-        {},
-        word ? `No setting mentions “${$('q').value}”.` : 'Everything is as it comes.',
-      ),
-    );
+  whose.hidden = up.length < 2;
 }
 
-$('q').value = params.get('q') ?? '';
-$('q').oninput = conf;
+const lookAtSettings = settingList($('settings'), ofBrokers(), whose);
+whose.onchange = () => {
+  remember({ broker: whose.value });
+  lookAtSettings();
+};
+const lookAtMoves = watchMoves($('moves'));
+watchTransactions($('transactions'));
 watch('/api/cluster', 3000, told);
-get('/api/settings').then(
-  (it) => {
-    settings = it.settings.sort((a, b) => (a.name < b.name ? -1 : 1));
-    conf();
-  },
-  (fault) => say(fault.message),
-);

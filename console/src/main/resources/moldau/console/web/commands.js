@@ -9,10 +9,12 @@ export const quote = (text) =>
   /^[\w.\/:@,=+-]+$/.test(text) ? text : `'${String(text).replaceAll("'", "'\\''")}'`;
 const line = (words) => words.map(quote).join(' ');
 const address = () => here.bootstrap ?? 'HOST:PORT';
+const server = () => ['--bootstrap-server', address()];
 
-/** moldau('topic create', name, '-p', 6) */
+/** moldau('topic create', name, '-p', 6); the name is null where the command takes none. */
 export function moldau(verb, name, ...options) {
   const to = USUAL.includes(here.bootstrap) ? [] : ['-b', address()];
+  if (name === null) return line([here.command, ...verb.split(' '), ...options, ...to]);
   // A name may begin with a dash, and is no option for that.
   const rest = name.startsWith('-') ? [...options, ...to, '--', name] : [name, ...options, ...to];
   return line([here.command, ...verb.split(' '), ...rest]);
@@ -22,9 +24,8 @@ export function moldau(verb, name, ...options) {
 export const script = (name, ...words) =>
   line([
     here.command.includes('/') ? here.command.replace(/[^/]*$/, `bin/${name}`) : name,
-    ...words,
-    '--bootstrap-server',
-    address(),
+    // A script with verbs wants the address before them.
+    ...(words[0]?.startsWith('-') ? [...words, ...server()] : [...server(), ...words]),
   ]);
 
 export const kcat = (...words) => line(['kcat', '-b', address(), ...words]);

@@ -9,6 +9,7 @@ import { get, post, watch } from './api.js';
 import { moldau } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
+import { refocus } from './rows.js';
 import { copy, say, state } from './talk.js';
 
 const STEP_MS = 4000;
@@ -222,7 +223,16 @@ function draw() {
         icon('back'),
       ),
       h('h1.grow', {}, name(g.name, 12)),
-      h('button.btn', { onclick: () => reset(g), disabled: !g.topics.length }, 'Reset offsets…'),
+      h(
+        'a.btn',
+        { 'data-key': 'settings', href: `group-settings?group=${encodeURIComponent(g.name)}` },
+        'Settings',
+      ),
+      h(
+        'button.btn',
+        { 'data-key': 'reset', onclick: () => reset(g), disabled: !g.topics.length },
+        'Reset offsets…',
+      ),
     ),
     h(
       'div.pad',
@@ -252,6 +262,7 @@ function draw() {
   );
   lately(g);
   if (focused?.isConnected) focused.focus({ preventScroll: true });
+  else if (focused) refocus(focused.dataset.key);
 }
 
 /** Moving a group always shows where every partition would go before anything moves. */

@@ -6,8 +6,10 @@ import { get } from './api.js';
 import { moldau } from './commands.js';
 import { params } from './address.js';
 import { state } from './talk.js';
+import { redraw } from './rows.js';
 import { records } from './records.js';
-import { partitions, settings } from './topic-tables.js';
+import { partitions } from './topic-tables.js';
+import { ofTopic, settingList } from './setting-list.js';
 
 const topic = params.get('topic') ?? '';
 const tab = params.get('tab') ?? 'records';
@@ -27,9 +29,15 @@ function tabs(info) {
     ['history', 'History', '', `history${here}`],
     ['settings', 'Settings', changed ? `${changed} changed` : '', `${here}&tab=settings`],
   ];
-  $('tabs').append(
+  redraw(
+    $('tabs'),
     ...all.map(([id, text, n, href]) =>
-      h('a', { href, 'aria-current': id === tab && 'page' }, text, n && h('span.n', {}, n)),
+      h(
+        'a',
+        { href, 'data-key': `tab ${id}`, 'aria-current': id === tab && 'page' },
+        text,
+        n && h('span.n', {}, n),
+      ),
     ),
   );
 }
@@ -48,7 +56,8 @@ try {
   else {
     clear();
     $('send').hidden = true;
-    $('main').append(tab === 'partitions' ? partitions(info) : settings(info));
+    if (tab === 'partitions') $('main').append(partitions(info, tabs));
+    else settingList($('main').appendChild(h('section')), ofTopic(topic, tabs));
   }
 } catch (fault) {
   const isMissing = fault.status === 404 || fault.status === 409;

@@ -12,6 +12,7 @@ const PAGES = [
   ['groups', 'Groups', 'groups'],
   ['registry', 'Schemas', 'registry'],
   ['cluster', 'Cluster', 'cluster'],
+  ['access', 'Access: users and rules', 'access'],
 ];
 
 /** What can be found now: pages and actions always, the rest if the cluster answers. */

@@ -13,6 +13,7 @@ const PAGES = [
   ['groups', 'Groups', 'g'],
   ['registry', 'Schemas', 's'],
   ['cluster', 'Cluster', 'c'],
+  ['access', 'Access', 'a'],
   ['history', 'History', 'y'],
 ];
 /** Behind by more than this is worth a colour. */
@@ -127,7 +128,7 @@ addEventListener('keydown', (e) => {
   }
   if (e.key === '?')
     say(
-      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c y: go to a page · z local time or UTC' +
+      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c a y: go to a page · z local time or UTC' +
         ' · charts: + − zoom, [ ] move, 0 now',
       8000,
     );

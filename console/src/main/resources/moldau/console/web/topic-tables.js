@@ -1,8 +1,11 @@
-/* Partitions and settings of a topic. */
+/* The partitions of a topic: more are added, and each can be moved. */
 import { h } from './dom.js';
 import { fmt } from './format.js';
+import { watch } from './api.js';
+import { addPartitions, movePartition } from './moves.js';
+import { redraw } from './rows.js';
 
-const table = (cols, heads, rows) =>
+const table = (cols, heads, rows, open) =>
   h(
     'div.tbl',
     {},
@@ -11,16 +14,16 @@ const table = (cols, heads, rows) =>
       {},
       heads.map(([text, more]) => h(`span${more}`, {}, text)),
     ),
-    rows.map((cells) =>
+    rows.map((cells, row) =>
       h(
-        `div.tr.${cols}`,
-        {},
+        `button.tr.is-link.${cols}`,
+        { 'data-row': true, 'data-key': `row ${row}`, onclick: () => open(row) },
         cells.map((cell, i) => h(`span${heads[i][1]}`, {}, cell)),
       ),
     ),
   );
 
-export function partitions(info) {
+function list(info, done) {
   const counts = info.partitions.map((p) => Number(BigInt(p.end) - BigInt(p.start)));
   const sum = counts.reduce((a, b) => a + b, 0) || 1,
     most = Math.max(...counts, 1);
@@ -47,36 +50,29 @@ export function partitions(info) {
       fmt.int(counts[i]),
       h('div.disk', { '--part': counts[i] / most }, `${Math.round((counts[i] / sum) * 100)} %`),
     ]),
+    (row) => movePartition(info.name, info.partitions[row], done),
   );
 }
 
-const FROM = {
-  topic: ['this topic', 'span.tag'],
-  broker: ['one broker', 'span.tag.warn'],
-  brokers: ['all brokers', 'span.tag.acc'],
-  file: ['server.properties', 'span.tag'],
-  default: ['default', 'span.faint'],
-};
-/** Where a value comes from, in the colour of how special it is. */
-export const source = (from) => h(FROM[from]?.[1] ?? 'span', {}, FROM[from]?.[0] ?? from);
-
-export function settings(info) {
-  const own = (each) => (each.from === 'topic' ? 0 : 1);
-  const all = [...info.settings].sort((a, b) => own(a) - own(b) || (a.name < b.name ? -1 : 1));
-  const heads = [
-    ['Name', ''],
-    ['Value', ''],
-    ['Comes from', '.wide'],
-    ['What it does', '.roomy.wide'],
-  ];
-  return table(
-    'set-cols',
-    heads,
-    all.map((each) => [
-      h('span.mono.cut', { title: each.name }, each.name),
-      h('span.mono.cut', { title: each.value ?? '' }, each.value ?? h('span.faint', {}, 'hidden')),
-      source(each.from),
-      h('span.soft', {}, each.what),
-    ]),
+/** `told` is given each description of the topic. */
+export function partitions(info, told) {
+  const rows = h('div');
+  const look = watch(`/api/topics/${encodeURIComponent(info.name)}`, 3000, (found) => {
+    info = found;
+    told(info);
+    redraw(rows, list(info, look));
+  });
+  rows.append(list(info, look));
+  const add = () => addPartitions(info.name, info.partitions.length, look);
+  return h(
+    'section',
+    {},
+    h(
+      'div.bar.set-bar',
+      {},
+      h('span.faint.grow', {}, 'Choose a partition to move it to other brokers.'),
+      h('button.btn', { onclick: add }, 'Add partitions…'),
+    ),
+    rows,
   );
 }

@@ -182,6 +182,13 @@ class ConsoleLogInTest {
             assertEquals(404, bob.get("/api/history?group=readers").statusCode());
             assertTrue(bob.get("/api/history/all").body().endsWith("\"topics\":[],\"groups\":[]}"));
             assertEquals(403, bob.post("/api/topics", pages, "{\"name\":\"x\"}").statusCode());
+            for (String each : List.of("users", "settings", "topics/orders/settings", "topics/orders/partitions",
+                    "groups/readers/settings", "moves", "moves/cancel", "moves/elect", "transactions/abort")) {
+                assertEquals(403, bob.post("/api/" + each, pages, """
+                        {"name": "eve", "password": "e", "set": {"a": "1"}, "count": 2, "what": "balance",
+                         "topic": "orders", "partition": 0}""").statusCode(), each);
+            }
+            assertTrue(bob.get("/api/access").body().startsWith("{\"denied\""));
 
             assertEquals(200, admin.logIn("admin", PASSWORD).statusCode());
             assertTrue(admin.get("/api/topics").body().contains("orders"));

@@ -1,4 +1,4 @@
-package moldau.cli.broker;
+package moldau.console.operate;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +12,7 @@ import moldau.client.TopicPartition;
 /// before it is done.
 ///
 /// A partition's brokers are in order of preference: the first leads when all are there.
-final class Plan {
+public final class Plan {
     private final SortedMap<TopicPartition, List<Integer>> before;
     private final SortedMap<TopicPartition, List<Integer>> after = new TreeMap<>();
     private final List<Integer> brokers;
@@ -26,7 +26,7 @@ final class Plan {
 
     /// Gives partitions with fewer replicas so many, or as many as there are brokers, each on those that
     /// hold fewest.
-    Plan atLeast(int replicas) {
+    public Plan atLeast(int replicas) {
         for (List<Integer> each : after.values()) {
             while (each.size() < Math.min(replicas, brokers.size())) {
                 int to = fewestWithout(each);
@@ -49,7 +49,7 @@ final class Plan {
     }
 
     /// Evens replicas out, then the leaders; moves as few replicas as that takes.
-    Plan balance() {
+    public Plan balance() {
         while (moveOne()) {}
         while (leadOne()) {}
         return this;
@@ -94,7 +94,7 @@ final class Plan {
 
     /// Takes everything off a broker that others can hold; what they cannot, it keeps without leading. The broker
     /// need not be one of those that are there.
-    Plan drain(int broker) {
+    public Plan drain(int broker) {
         for (List<Integer> each : after.values()) {
             int at = each.indexOf(broker);
             if (at < 0) continue;
@@ -106,19 +106,26 @@ final class Plan {
         return this;
     }
 
+    /// Puts one partition on these brokers.
+    public Plan place(TopicPartition partition, List<Integer> to) {
+        assert before.containsKey(partition) && !to.isEmpty();
+        after.put(partition, new ArrayList<>(to));
+        return this;
+    }
+
     /// Leaves these partitions as they are, whatever was planned for them.
-    Plan without(Collection<TopicPartition> partitions) {
+    public Plan without(Collection<TopicPartition> partitions) {
         for (TopicPartition each : partitions) after.put(each, new ArrayList<>(before.get(each)));
         return this;
     }
 
     /// The partitions of which a broker will hold a replica.
-    List<TopicPartition> heldBy(int broker) {
+    public List<TopicPartition> heldBy(int broker) {
         return after.keySet().stream().filter(each -> after.get(each).contains(broker)).toList();
     }
 
     /// The partitions whose brokers change, with the new ones.
-    SortedMap<TopicPartition, List<Integer>> changes() {
+    public SortedMap<TopicPartition, List<Integer>> changes() {
         var changes = new TreeMap<TopicPartition, List<Integer>>();
         after.forEach((partition, replicas) -> {
             if (!replicas.equals(before.get(partition))) changes.put(partition, replicas);
@@ -126,12 +133,12 @@ final class Plan {
         return changes;
     }
 
-    List<Integer> before(TopicPartition partition) {
+    public List<Integer> before(TopicPartition partition) {
         return before.get(partition);
     }
 
     /// Replicas that have to be copied.
-    int copies() {
+    public int copies() {
         int copies = 0;
         for (var each : changes().entrySet()) {
             for (int broker : each.getValue()) if (!before.get(each.getKey()).contains(broker)) copies++;
@@ -140,9 +147,9 @@ final class Plan {
     }
 
     /// Replicas and leads of each broker, before and after.
-    record Load(int broker, int replicas, int replicasThen, int leads, int leadsThen) {}
+    public record Load(int broker, int replicas, int replicasThen, int leads, int leadsThen) {}
 
-    List<Load> loads() {
+    public List<Load> loads() {
         var loads = new ArrayList<Load>();
         for (int each : brokers) {
             loads.add(new Load(each, replicas(before.values()).getOrDefault(each, 0),

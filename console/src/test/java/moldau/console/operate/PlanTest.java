@@ -1,4 +1,4 @@
-package moldau.cli.broker;
+package moldau.console.operate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,0 +1,2 @@
+/// What operators find out and plan, the same for the console's pages and for the commands.
+package moldau.console.operate;
