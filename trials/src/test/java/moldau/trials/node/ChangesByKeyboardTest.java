@@ -2,6 +2,7 @@ package moldau.trials.node;
 
 import static moldau.trials.node.ConsoleOfTwo.DAY_MS;
 import static moldau.trials.node.ConsoleOfTwo.await;
+import static org.apache.kafka.common.config.ConfigResource.Type.BROKER;
 import static org.apache.kafka.common.config.ConfigResource.Type.GROUP;
 import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,6 +27,7 @@ class ChangesByKeyboardTest {
         try (var two = new ConsoleOfTwo(home)) {
             two.topic("orders", 10);
             two.topic("payments", 0);
+            two.throttle("orders");
             two.apache.alterConsumerGroupOffsets("billing",
                     Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(2))).all().get();
             try (var producer = two.begin("<i>checkout</i>", "payments")) {
@@ -34,8 +36,9 @@ class ChangesByKeyboardTest {
                 assertThrows(KafkaException.class, producer::commitTransaction);
             }
             assertEquals("" + 3 * DAY_MS, two.setting(TOPIC, "orders", "retention.ms"));
+            assertEquals("2097152", two.setting(BROKER, "2", "message.max.bytes"));
             assertEquals("50000", two.setting(GROUP, "billing", "consumer.session.timeout.ms"));
-            await(List.of(2, 2, 2), () -> two.replicas("orders").stream().map(List::size).toList());
+            await(List.of(1, 2, 2), () -> two.replicas("orders").stream().map(List::size).toList());
             assertEquals(List.of("<b>ann</b>"), two.apache.describeUserScramCredentials().users().get());
             assertEquals(List.of("User:<b>ann</b> WRITE PREFIXED sales"),
                     two.apache.describeAcls(AclBindingFilter.ANY).values().get().stream()

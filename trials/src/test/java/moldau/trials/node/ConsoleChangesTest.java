@@ -125,9 +125,7 @@ class ConsoleChangesTest {
     @Test
     void aMoveShowsHowFarItIsAndCanBeCalledOff() throws Exception {
         two.topic("slow", 20);
-        two.post(200, "/api/topics/slow/settings", "{'set':{'leader.replication.throttled.replicas':'*'}}");
-        two.post(200, "/api/settings", "{'set':{'leader.replication.throttled.rate':1},'broker':'1'}");
-        await("1", () -> two.setting(BROKER, "1", "leader.replication.throttled.rate"));
+        two.throttle("slow");
         String wish = "{'what':'partition','topic':'slow','partition':0,'to':[2],";
         two.post(200, "/api/moves", wish + "'seen':" + two.post(200, "/api/moves", wish + "'dry':true}").get("seen")
                 + "}");

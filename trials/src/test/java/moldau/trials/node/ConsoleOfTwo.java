@@ -1,5 +1,7 @@
 package moldau.trials.node;
 
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,7 +44,6 @@ final class ConsoleOfTwo implements AutoCloseable {
             "allow.everyone.if.no.acl.found", "true", "broker.session.timeout.ms", "60000",
             "transaction.state.log.num.partitions", "1", "transaction.state.log.replication.factor", "1",
             "transaction.state.log.min.isr", "1", "offsets.topic.replication.factor", "1",
-            // A throttled copy gets one record, and then none for minutes.
             "replica.fetch.max.bytes", "1500", "replication.quota.window.size.seconds", "10");
 
     final Admin apache;
@@ -51,6 +52,7 @@ final class ConsoleOfTwo implements AutoCloseable {
     private final Cluster cluster;
     private final Console console;
     private final HttpClient http = HttpClient.newHttpClient();
+    private int marks = 1_000;
 
     ConsoleOfTwo(Path home) throws Exception {
         first = new LoneNode(home, BOTH);
@@ -75,6 +77,7 @@ final class ConsoleOfTwo implements AutoCloseable {
     void topic(String name, int days) throws Exception {
         apache.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1)))
                 .configs(Map.of("retention.ms", "" + 30 * DAY_MS)))).all().get();
+        settle();
         try (var producer = producer(Map.of("batch.size", "0"))) {
             for (int i = days; i > 0; i--) {
                 long at = System.currentTimeMillis() - i * DAY_MS + DAY_MS / 2;
@@ -117,9 +120,27 @@ final class ConsoleOfTwo implements AutoCloseable {
         URI base = URI.create(address());
         String token = http.send(HttpRequest.newBuilder(base.resolve("/api/token")).build(), BodyHandlers.ofString())
                 .body();
-        return answer(status, HttpRequest.newBuilder(base.resolve(path)).header("X-Moldau-Token", token)
+        JsonNode answer = answer(status, HttpRequest.newBuilder(base.resolve(path)).header("X-Moldau-Token", token)
                 .header("Origin", "http://" + base.getAuthority()).header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
+        if (status == 200 && !body.contains("'dry'")) settle();
+        return answer;
+    }
+
+    /// Waits until both brokers know all that was changed: they hear of changes in order, so a later one tells.
+    private void settle() throws Exception {
+        var mark = new ConfigEntry("max.connections.per.ip", "" + ++marks);
+        apache.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
+                List.of(new AlterConfigOp(mark, AlterConfigOp.OpType.SET)))).all().get();
+        for (String each : List.of("1", "2")) {
+            await(mark.value(), () -> setting(ConfigResource.Type.BROKER, each, mark.name()));
+        }
+    }
+
+    /// Lets copies of the topic get one record from broker 1, and then none for minutes.
+    void throttle(String topic) throws Exception {
+        post(200, "/api/topics/" + topic + "/settings", "{'set':{'leader.replication.throttled.replicas':'*'}}");
+        post(200, "/api/settings", "{'set':{'leader.replication.throttled.rate':1},'broker':'1'}");
     }
 
     private JsonNode answer(int status, HttpRequest.Builder request) throws Exception {
@@ -128,7 +149,6 @@ final class ConsoleOfTwo implements AutoCloseable {
         return new ObjectMapper().readTree(response.body());
     }
 
-    /// One broker hears of a change a little after the other.
     static void await(Object expected, Callable<Object> look) throws Exception {
         long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         for (Object found = look.call(); !Objects.equals(expected, found); found = look.call()) {
