@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerRecord;
@@ -31,6 +34,7 @@ import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.Stores;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.WindowStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +99,7 @@ class KilledStoresTest {
     }
 
     @Test
+    @Tag("long")
     void theStateIsTheFoldOfTheChangelog() throws IOException {
         for (int seed = 0; seed < KILLS / KILLS_PER_PROGRAM; seed++) {
             Program program = new Program(seed);
@@ -207,18 +212,26 @@ class KilledStoresTest {
             }
         }
 
+        /// A kill stops compaction too, so a copy counts only if no file has changed meanwhile.
         private Path copy() throws IOException {
-            Path to = fresh();
-            for (Path each : files(directory)) {
-                Files.createDirectories(to.resolve(each).getParent());
-                Files.copy(directory.resolve(each), to.resolve(each));
+            while (true) {
+                Path to = fresh();
+                try {
+                    Map<Path, Long> before = sizes(directory);
+                    for (Path each : before.keySet()) {
+                        Files.createDirectories(to.resolve(each).getParent());
+                        Files.copy(directory.resolve(each), to.resolve(each));
+                    }
+                    if (sizes(directory).equals(before)) return to;
+                } catch (NoSuchFileException | UncheckedIOException _) {
+                    Trees.delete(to);
+                }
             }
-            return to;
         }
 
         /// Adds to each log of an earlier copy none, some or all of what has been written to it since.
         private Path torn(Path before) throws IOException {
-            for (Path each : files(before)) {
+            for (Path each : sizes(before).keySet()) {
                 if (!each.toString().endsWith(".log") || !Files.exists(directory.resolve(each))) continue;
                 byte[] now = Files.readAllBytes(directory.resolve(each));
                 int from = (int) Files.size(before.resolve(each));
@@ -260,9 +273,10 @@ class KilledStoresTest {
         }
     }
 
-    private static List<Path> files(Path tree) throws IOException {
+    private static Map<Path, Long> sizes(Path tree) throws IOException {
         try (Stream<Path> all = Files.walk(tree)) {
-            return all.filter(Files::isRegularFile).map(tree::relativize).toList();
+            return all.filter(Files::isRegularFile)
+                    .collect(Collectors.toMap(tree::relativize, each -> each.toFile().length()));
         }
     }
 
