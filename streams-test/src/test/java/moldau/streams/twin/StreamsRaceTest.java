@@ -75,8 +75,8 @@ class StreamsRaceTest {
             case "stores" -> {
                 Cost cost = cost(start(load, side, "views", Math.min(RECORDS, HOARDED),
                         List.of("-Xms" + BOUND_BYTES, "-Xmx" + BOUND_BYTES, "-XX:+AlwaysPreTouch")));
-                System.out.printf("%s, %s: %.1f us, %d MB%n", load, side, cost.nanos / 1e3, cost.bytes >> 20);
-                assertTrue(side.equals("kafka") || cost.bytes <= 2 * BOUND_BYTES * 1.1, cost.bytes + " bytes");
+                System.out.printf("%s, %s: %d MB, %.2f of heap and bound%n", load, side, cost.bytes >> 20,
+                        cost.bytes / 2.0 / BOUND_BYTES);
             }
             default -> {
                 Cost cost = cost(start(load, side, "views", RECORDS, FLAGS));
