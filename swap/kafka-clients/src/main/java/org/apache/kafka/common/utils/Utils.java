@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.swap.client.Murmur2;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.LoggerFactory;
 
 /// Of Apache's helpers, those that partitioners, serializers, frameworks and tests call although Kafka does not
@@ -66,6 +68,11 @@ public final class Utils {
         return buffer == null ? null : toArray(buffer);
     }
 
+    /// A copy of all up to the buffer's limit, wherever its position is.
+    public static byte[] readBytes(ByteBuffer buffer) {
+        return toArray(buffer.duplicate().rewind());
+    }
+
     /// @return null unless the address is `host:port` or `protocol://host:port`
     public static String getHost(String address) {
         Matcher parts = ADDRESS.matcher(address);
@@ -98,6 +105,31 @@ public final class Utils {
         var properties = new Properties();
         properties.putAll(entries);
         return properties;
+    }
+
+    public static String[] enumOptions(Class<? extends Enum<?>> type) {
+        return Stream.of(type.getEnumConstants()).map(Object::toString).toArray(String[]::new);
+    }
+
+    /// Asks the thread's class loader, where a framework has the program's classes.
+    public static <T> Class<? extends T> loadClass(String name, Class<T> base) throws ClassNotFoundException {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        return Class.forName(name, true, loader == null ? Utils.class.getClassLoader() : loader).asSubclass(base);
+    }
+
+    public static <T> T newInstance(String name, Class<T> base) throws ClassNotFoundException {
+        return newInstance(loadClass(name, base));
+    }
+
+    /// @throws KafkaException if the class has no public constructor without parameters, or that fails
+    public static <T> T newInstance(Class<T> type) {
+        try {
+            return type.getDeclaredConstructor().newInstance();
+        } catch (InvocationTargetException failed) {
+            throw new KafkaException("The constructor of " + type.getName() + " failed.", failed.getCause());
+        } catch (ReflectiveOperationException failed) {
+            throw new KafkaException(type.getName() + " needs a public constructor without parameters.", failed);
+        }
     }
 
     /// Deletes a file, or a folder with all in it. Links are not followed.

@@ -1,11 +1,22 @@
 package org.apache.kafka.clients.consumer.internals;
 
-/// The values of `share.acknowledgement.mode`, which Spring Kafka takes from this inside of Apache's client.
+import java.util.Locale;
+
+/// The values of `share.acknowledgement.mode`, which Spring Kafka and SmallRye take from this inside of Apache's client.
 public final class ShareAcknowledgementMode {
     public static final ShareAcknowledgementMode IMPLICIT = new ShareAcknowledgementMode("implicit");
     public static final ShareAcknowledgementMode EXPLICIT = new ShareAcknowledgementMode("explicit");
 
     private final String name;
+
+    public enum AcknowledgementMode {
+        IMPLICIT, EXPLICIT;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private ShareAcknowledgementMode(String name) {
         this.name = name;

@@ -1,0 +1,6 @@
+package org.apache.kafka.common.security.authenticator;
+
+/// Only a name, without which no program of Quarkus can be built. Our client logs in by other classes.
+public final class DefaultLogin {
+    private DefaultLogin() {}
+}

@@ -1,0 +1,6 @@
+package org.apache.kafka.common.security.oauthbearer;
+
+/// Only a name, without which no program of Quarkus can be built. Our client logs in by other classes.
+public final class BrokerJwtValidator {
+    private BrokerJwtValidator() {}
+}
