@@ -65,7 +65,7 @@ public final class Renamer {
             String name = path.substring(0, path.length() - CLASS.length());
             byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
-            Files.write(target, Entrances.watched(name, linkable));
+            Files.write(target, Entrances.watched(name, RemovedMethods.restored(name, linkable)));
         } else {
             Files.copy(file, target);
         }

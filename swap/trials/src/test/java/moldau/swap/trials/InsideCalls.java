@@ -5,11 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.consumer.internals.ShareAcknowledgementMode;
+import org.apache.kafka.common.cache.Cache;
+import org.apache.kafka.common.cache.LRUCache;
+import org.apache.kafka.common.cache.SynchronizedCache;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.AbstractIterator;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /// Calls the insides of Apache's client that we have too. The answers must be the same with either jar.
 final class InsideCalls {
@@ -32,6 +43,17 @@ final class InsideCalls {
         answers.add(Utils.mkProperties(Utils.mkMap(Utils.mkEntry("a", "b"))));
         for (String server : List.of("127.0.0.1:9", "127.0.0.1", "127.0.0.1:65536", "")) answers.add(checked(server));
         answers.add(ShareAcknowledgementMode.IMPLICIT.name() + ShareAcknowledgementMode.EXPLICIT.name());
+        answers.addAll(List.of(Utils.utf8(Utils.readBytes(buffer)), buffer.position(),
+                List.of(Utils.enumOptions(ShareAcknowledgementMode.AcknowledgementMode.class)),
+                AppInfoParser.getVersion(), cached(), counted(), namesOfQuarkus()));
+        for (String name : List.of("java.util.ArrayList", "java.util.List", "java.lang.String", "no.Such")) {
+            answers.add(outcome(() -> Utils.newInstance(name, List.class)));
+        }
+        answers.add(outcome(() -> JaasContext.loadClientContext(Map.of()).name()));
+        for (String login : List.of("a.Module required user=\"ann\";", "a.Module")) {
+            Map<String, Password> settings = Map.of("sasl.jaas.config", new Password(login));
+            answers.add(outcome(() -> JaasContext.loadClientContext(settings).name()));
+        }
         Utils.closeQuietly(() -> answers.add("closed"), "a list");
         Path tree = scratch.resolve("tree");
         Files.createSymbolicLink(Files.createDirectories(tree.resolve("branch")).resolve("link"), scratch);
@@ -39,6 +61,47 @@ final class InsideCalls {
         Utils.delete(tree.toFile());
         answers.add(Files.exists(tree) + " " + Files.exists(scratch));
         return answers.toString();
+    }
+
+    private static Object outcome(Callable<?> call) {
+        try {
+            return call.call();
+        } catch (Exception failed) {
+            return failed.getClass().getSimpleName();
+        }
+    }
+
+    private static List<?> cached() {
+        Cache<String, Integer> cache = new SynchronizedCache<>(new LRUCache<>(2));
+        cache.put("used", 1);
+        cache.put("idle", 2);
+        cache.get("used");
+        cache.put("new", 3);
+        return Arrays.asList(cache.get("idle"), cache.get("used"), cache.remove("new"), cache.remove("new"),
+                cache.size());
+    }
+
+    private static List<?> counted() {
+        Iterator<Integer> numbers = new AbstractIterator<>() {
+            private int last;
+
+            @Override
+            protected Integer makeNext() {
+                return ++last == 3 ? allDone() : Integer.valueOf(last);
+            }
+        };
+        return List.of(numbers.hasNext(), numbers.hasNext(), numbers.next(), numbers.next(), numbers.hasNext(),
+                outcome(numbers::next));
+    }
+
+    /// They are looked for and not loaded, since one of Apache's needs a library that is not here.
+    private static List<Boolean> namesOfQuarkus() {
+        return Stream.of("authenticator/AbstractLogin$DefaultLoginCallbackHandler", "authenticator/DefaultLogin",
+                        "authenticator/SaslClientCallbackHandler", "oauthbearer/BrokerJwtValidator",
+                        "oauthbearer/internals/OAuthBearerRefreshingLogin",
+                        "oauthbearer/internals/OAuthBearerSaslClient$OAuthBearerSaslClientFactory",
+                        "scram/internals/ScramSaslClient$ScramSaslClientFactory")
+                .map(name -> JaasContext.class.getResource(name + ".class") != null).toList();
     }
 
     private static Object checked(String server) {

@@ -1,5 +1,8 @@
 package moldau.swap.trials;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,11 +12,16 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Partitioner;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
@@ -44,15 +52,17 @@ public final class KafkaProgram {
                 "default.key.serde", Serdes.StringSerde.class, "default.value.serde", Serdes.StringSerde.class));
     }
 
-    public static void main(String[] arguments) throws Exception {
+    public static void main(String[] arguments) throws Throwable {
         var program = new KafkaProgram(arguments[0], Path.of(arguments[1]));
         program.createTopics();
         program.produce();
         System.out.println("words " + program.consume("words", 3));
+        program.callAsForKafka3();
         program.stream();
         program.testDrive();
         System.out.println("providers " + ServiceLoader.load(ConfigProvider.class).stream()
                 .map(each -> each.get().getClass().getSimpleName()).sorted().toList());
+        System.out.println("for Quarkus " + (Consumer.class.getResource("/META-INF/beans.xml") != null));
         System.out.println("insides " + InsideCalls.answers(Path.of(arguments[1])));
     }
 
@@ -97,6 +107,30 @@ public final class KafkaProgram {
             consumer.commitSync();
         }
         return read;
+    }
+
+    /// As Beam and Spark do. The methods are looked up as the JVM would link them, since no compiler sees them.
+    private void callAsForKafka3() throws Throwable {
+        MethodHandle poll = MethodHandles.lookup().findVirtual(Consumer.class, "poll",
+                MethodType.methodType(ConsumerRecords.class, long.class));
+        MethodHandle committed = MethodHandles.lookup().findVirtual(Consumer.class, "committed",
+                MethodType.methodType(OffsetAndMetadata.class, TopicPartition.class));
+        MethodHandle sendOffsets = MethodHandles.lookup().findVirtual(Producer.class, "sendOffsetsToTransaction",
+                MethodType.methodType(void.class, Map.class, String.class));
+        try (var consumer = new KafkaConsumer<>(with(Map.of("group.id", "old", "enable.auto.commit", false)));
+                var producer = new KafkaProducer<>(with(Map.of("transactional.id", "old")))) {
+            consumer.subscribe(List.of("words"));
+            poll.invoke(consumer, 0L);
+            int assigned = consumer.assignment().size();
+            var first = new TopicPartition("words", 0);
+            Object before = committed.invoke(consumer, first);
+            producer.initTransactions();
+            producer.beginTransaction();
+            sendOffsets.invoke(producer, Map.of(first, new OffsetAndMetadata(1)), "old");
+            producer.commitTransaction();
+            System.out.println("old " + assigned + " " + before + " "
+                    + ((OffsetAndMetadata) committed.invoke(consumer, first)).offset());
+        }
     }
 
     private Properties streamsSettings(String name) {

@@ -28,23 +28,27 @@ class SwappedProgramTest {
 
     @Test
     void aProgramRunsOnOurJarsAlone() throws Exception {
-        try (Server server = Server.startDevelopment(Map.of(
-                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                "log.dirs", folder.resolve("data").toString(),
-                "moldau.durability", "replicated",
-                "moldau.http.listeners", "",
-                "offsets.topic.num.partitions", "1",
-                "transaction.state.log.num.partitions", "1"))) {
+        try (Server server = startNode()) {
             Path scratch = Files.createDirectory(folder.resolve("scratch"));
             Said said = run(List.of(), KafkaProgram.class, server.bootstrapServers(), scratch.toString());
             assertEquals(List.of(
                     "topics [counts, words]",
                     "words {eger=x, elbe=x, moldau=x}",
+                    "old 2 null 1",
                     "counts {eger=#1, elbe=#1, moldau=#1}",
                     "driven [#1, #1, #2]",
                     "providers [DirectoryConfigProvider, EnvVarConfigProvider, FileConfigProvider]",
+                    "for Quarkus true",
                     "insides " + InsideCalls.answers(scratch)), said.out());
             assertFalse(said.err().toString().contains(WARNING), said.err().toString());
+        }
+    }
+
+    @Test
+    void theParallelConsumerWorksUnderApachesNames() throws Exception {
+        try (Server server = startNode()) {
+            assertEquals(List.of("handled {ann=123, bob=123, eva=123}", "committed 9"),
+                    run(List.of(), ParallelProgram.class, server.bootstrapServers()).out());
         }
     }
 
@@ -55,6 +59,16 @@ class SwappedProgramTest {
         assertEquals(1, warnings.size(), warnings.toString());
         assertTrue(warnings.getFirst().matches(".*/kafka-clients-[\\d.]+jar, .*/kafka-streams-[\\d.]+jar\\)\\."),
                 warnings.getFirst());
+    }
+
+    private Server startNode() throws Exception {
+        return Server.startDevelopment(Map.of(
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", folder.resolve("data").toString(),
+                "moldau.durability", "replicated",
+                "moldau.http.listeners", "",
+                "offsets.topic.num.partitions", "1",
+                "transaction.state.log.num.partitions", "1"));
     }
 
     private record Said(List<String> out, List<String> err) {}

@@ -2,7 +2,7 @@ package org.apache.kafka.clients.consumer.internals;
 
 import java.util.Locale;
 
-/// The values of `share.acknowledgement.mode`, which Spring Kafka and SmallRye take from this inside of Apache's client.
+/// The values of `share.acknowledgement.mode`, which Spring Kafka and SmallRye take from Apache's insides.
 public final class ShareAcknowledgementMode {
     public static final ShareAcknowledgementMode IMPLICIT = new ShareAcknowledgementMode("implicit");
     public static final ShareAcknowledgementMode EXPLICIT = new ShareAcknowledgementMode("explicit");
