@@ -121,7 +121,10 @@ final class TaskStores implements StoreContext {
 
     /// Writes the changes that wait, with the offsets that the changelogs are known to have reached.
     void persist() {
-        files.forEach((name, its) -> its.commit(offsets(name)));
+        files.forEach((name, its) -> {
+            // A program may have closed a store itself, which has written its changes then.
+            if (stores.get(name).isOpen()) its.commit(offsets(name));
+        });
     }
 
     /// Drops changes since the last commit where a changelog says whether they count.
