@@ -51,6 +51,8 @@ final class TopicTunings {
                 never("unclean.leader.election.enable", "whoever sets it gives up what was acknowledged"),
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),
                 never("errors.deadletterqueue.*", "simulated applications are in no share group"),
+                never("moldau.schema.required", "a simulated node has no registry"),
+                never("moldau.remote.compact", TIERED),
                 never("remote.copy.lag.*", TIERED),
                 never("remote.storage.enable", TIERED),
                 never("remote.log.copy.disable", TIERED),

@@ -81,8 +81,10 @@ class QuotasTest {
     }
 
     private static void write(String topic, String clientId) {
-        try (var producer = new KafkaProducer<>(client(clientId), new ByteArraySerializer(),
-                new ByteArraySerializer())) {
+        Map<String, Object> settings = client(clientId);
+        // Requests that come together may all be begun before the first is answered. Their debt would outlast the test.
+        settings.put("max.in.flight.requests.per.connection", 1);
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
         }
     }
