@@ -8,7 +8,7 @@ public enum FailureReason {
     NOT_ACTIVE,
     /// The store has not yet read as far as the bound says.
     NOT_UP_TO_BOUND,
-    /// The partition is not on this instance.
+    /// The partition is not on this instance, or not open here yet.
     NOT_PRESENT,
     /// The store has no such partition.
     DOES_NOT_EXIST,

@@ -108,7 +108,7 @@ final class ThreadPlacement {
             if (!isTaken) continue;
             isHandingOver = true;
             its.active.remove(id);
-            if (task.isStateful() && !instance.runs(task)) instance.coming.add(id);
+            if (task.isStateful()) instance.coming.add(id);
             // State that is here is kept up meanwhile, unless a thread beside this one works on it.
             if (task.isStateful() && !instance.runs(task) && instance.hasState(task)) {
                 its.standby.add(id);

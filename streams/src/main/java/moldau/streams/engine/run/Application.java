@@ -48,6 +48,7 @@ final class Application implements AutoCloseable {
     private final Admin admin;
     private final InternalTopicSetup topics;
     private final Hosts hosts = new Hosts();
+    private final OwnTasks ownTasks = new OwnTasks();
     private final GlobalStores globals;
     private final IdleState idleState;
     private final TaskClaims claims;
@@ -144,6 +145,10 @@ final class Application implements AutoCloseable {
 
     IdleState idleState() {
         return idleState;
+    }
+
+    OwnTasks ownTasks() {
+        return ownTasks;
     }
 
     TaskClaims claims() {

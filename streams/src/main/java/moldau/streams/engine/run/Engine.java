@@ -212,7 +212,7 @@ public final class Engine {
         }
         overview = new Overview(clientId, application);
         queries = new InstanceQueries(application::lastPlan, application.hosts(),
-                application.globals()::stores, this::shown, application::counts,
+                application.globals()::stores, () -> application.ownTasks().complete(shown()), application::counts,
                 config.defaultInteractiveQueryIsolationLevel());
         served.show(application, queries);
         formerMembers.addAll(directory.formerMembers());

@@ -154,8 +154,7 @@ final class InstanceQueries {
         for (OpenTask each : open.get()) {
             if (asked.partition() != null && asked.partition() != each.id().partition()) continue;
             // Without this partition, its keys would seem to have no values.
-            if (each.stage() == HeldTask.Stage.RESTORING && !asked.staleStoresEnabled()
-                    && plan.get().subTopology(each.id().subtopology()).stores().containsKey(name)) {
+            if (isRestoring(each, name) && !asked.staleStoresEnabled()) {
                 throw new StreamsRebalancingException("Partition " + each.id().partition() + " of store " + name
                         + " is being restored. Ask again, or take what is there with enableStaleStores().");
             }
@@ -170,6 +169,11 @@ final class InstanceQueries {
         }
         throw new StateStoreMigratedException("Store " + name + " is not here: its tasks run on other"
                 + " instances, or are just being shared out. Ask again, or ask them.");
+    }
+
+    /// Whether the task is to run here with that store, and does not yet.
+    private boolean isRestoring(OpenTask task, String store) {
+        return task.isRestoring() && plan.get().subTopology(task.id().subtopology()).stores().containsKey(store);
     }
 
     private static StateStore checked(StateStore store, QueryableStoreType<?> type) {
@@ -196,6 +200,8 @@ final class InstanceQueries {
         for (OpenTask each : open.get()) {
             StateStore store = each.stores().get(name);
             int partition = each.id().partition();
+            // Left out, the partition would seem to be empty.
+            if (store == null && request.isAllPartitions() && isRestoring(each, name)) missing.add(partition);
             if (store == null || !request.isAllPartitions() && !missing.remove(partition)) continue;
             if (request.isRequireActive() && !each.isRunning()) {
                 result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_ACTIVE,
@@ -204,9 +210,10 @@ final class InstanceQueries {
                 result.addResult(partition, ask(store, request, config));
             }
         }
+        missing.removeAll(result.getPartitionResults().keySet());
         for (int partition : missing) {
             result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_PRESENT,
-                    "Partition " + partition + " of " + name + " is not on this instance"));
+                    "Partition " + partition + " of " + name + " is not open on this instance"));
         }
         return result;
     }

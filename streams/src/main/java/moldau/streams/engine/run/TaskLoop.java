@@ -148,6 +148,7 @@ final class TaskLoop implements Runnable {
         } finally {
             meters.close();
             application.claims().ended(number);
+            application.ownTasks().ended(number);
             watch.ended(this, isReplaced);
             ended.countDown();
         }
@@ -228,6 +229,7 @@ final class TaskLoop implements Runnable {
         followUp.assigned(assignment.nextRebalanceMs(), clock.wallMs());
         if (member.isLeaving()) departure.answered(assignment.directions().leave(), clock.nowMs());
         else application.claims().assigned(number, member.active().keySet(), assignment.directions().coming());
+        application.ownTasks().assigned(number, member.active().keySet(), assignment.directions().coming());
         application.hosts().learn(assignment);
         watch.isMember(this, consumer.membership().memberId());
         isAssigned = true;

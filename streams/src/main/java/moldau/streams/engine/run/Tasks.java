@@ -403,8 +403,7 @@ final class Tasks {
                     each.task.files()));
         }
         active.forEach((id, inputs) -> {
-            if (held.containsKey(id)) return;
-            all.add(new OpenTask(id, Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of(), Map.of()));
+            if (!held.containsKey(id)) all.add(OpenTask.waiting(id, inputs));
         });
         shown = List.copyOf(all);
     }

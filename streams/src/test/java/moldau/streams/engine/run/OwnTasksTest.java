@@ -1,0 +1,64 @@
+package moldau.streams.engine.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.client.common.IsolationLevel;
+import moldau.streams.StreamsBuilder;
+import moldau.streams.StreamsConfig;
+import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.TaskId;
+import moldau.streams.query.FailureReason;
+import moldau.streams.query.RangeQuery;
+import moldau.streams.query.StateQueryRequest;
+import org.junit.jupiter.api.Test;
+
+class OwnTasksTest {
+    private static final TaskId TASK = new TaskId(0, 1);
+
+    private final OwnTasks own = new OwnTasks();
+
+    private List<TaskId> waiting() {
+        return own.complete(List.of()).stream().map(OpenTask::id).toList();
+    }
+
+    @Test
+    void aTaskStaysWhileItPassesBetweenThreads() {
+        own.assigned(1, Set.of(TASK), Set.of());
+        own.assigned(1, Set.of(), Set.of(TASK));
+        own.assigned(2, Set.of(), Set.of(TASK));
+        own.assigned(1, Set.of(), Set.of());
+        assertEquals(List.of(TASK), waiting(), "the second thread has yet to hear that it gets it");
+
+        own.assigned(2, Set.of(), Set.of());
+        assertEquals(List.of(), waiting(), "it went to another instance after all");
+    }
+
+    @Test
+    void aTaskThatIsToComeFromElsewhereIsNotHereYet() {
+        own.assigned(1, Set.of(), Set.of(TASK));
+
+        assertEquals(List.of(), waiting());
+    }
+
+    @Test
+    void aQueryOfAllPartitionsNamesTheOneThatPasses() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("prices", Materialized.as("latest"));
+        TopologyPlan plan = builder.build().blueprint().plan(
+                new StreamsConfig(Map.of("application.id", "shop", "bootstrap.servers", "localhost:1")), List.of());
+        InstanceQueries queries = new InstanceQueries(() -> plan, new Hosts(), Map::of,
+                () -> own.complete(List.of()), Map::of, IsolationLevel.READ_UNCOMMITTED);
+        own.assigned(1, Set.of(TASK), Set.of());
+        own.assigned(1, Set.of(), Set.of(TASK));
+
+        var results = queries.query(StateQueryRequest.inStore("latest").withQuery(RangeQuery.withNoBounds()))
+                .getPartitionResults();
+
+        assertEquals(Set.of(1), results.keySet());
+        assertEquals(FailureReason.NOT_PRESENT, results.get(1).getFailureReason());
+    }
+}
