@@ -5,7 +5,7 @@
 ///
 ///   running       group                      which thread has which task
 ///                   |
-///                 run    poll --> process --------------------> commit     (TaskLoop)
+///                 run    poll --> process --------------------> commit     (TaskWork)
 ///                          |         |                            |
 ///                 task   PartitionInput -> ProcessorStep -> SinkStep      (StreamTask)
 ///                                    |                     |      |

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
@@ -18,18 +17,15 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.ConsumerGroupMetadata;
-import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
-import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.engine.task.Cleanup;
-import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskCorruptedException;
@@ -37,24 +33,14 @@ import moldau.streams.errors.TaskMigratedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One thread of an application, from its start to its end: reads, has its tasks process what came,
-/// commits; takes and gives up tasks as the group says.
+/// One thread of an application, from its start to its end: takes and gives up tasks as the group says, has them do
+/// their [TaskWork] meanwhile, and begins anew after a mishap.
 final class TaskLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLoop.class);
-    /// How long changelogs are read at a time while tasks run, too.
-    private static final Duration BESIDE = Duration.ofMillis(20);
-    /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
-    private static final long TELL_FILLING_MS = 3_000;
-    private static final long TELL_MOVES_MS = 500;
     /// Programs say "never" with the largest number, which cannot be added to a time.
     static final long NEVER_MS = Long.MAX_VALUE / 2;
-    private static final long IDLE_SEND_MS = 5;
-    /// That came at once, so that more are likely to wait.
-    private static final int MANY_RECORDS = 500;
     /// How long a thread that ends may take for its last commit, or to tell the other instances.
     private static final long FAREWELL_MS = 10_000;
-    /// Without transactions changes need not wait for a commit, and are written when they take so much.
-    private static final long PERSIST_BYTES = 8 << 20;
 
     private final Application application;
     private final ThreadWatch watch;
@@ -62,19 +48,15 @@ final class TaskLoop implements Runnable {
     private final int number;
     private final Settings settings;
     private final Clock clock;
-    private final LongSupplier programClock;
     private final StreamsMember member;
     private final ThreadMemory memory = new ThreadMemory(this::outputBytes);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final long commitMs;
-    private final boolean sendsWhenIdle;
     private final ThreadMeters meters;
     private volatile TaskConsumer consumer;
     private volatile RecordSender sender;
     private volatile StoreRestorer restorer;
     private volatile Tasks tasks;
-    private TaskCommitter committer;
-    private RepartitionPurger purger;
+    private TaskWork work;
     private volatile boolean isEnding;
     private volatile boolean leavesGroup;
     /// Null unless the instance is being closed, and hands its tasks over.
@@ -86,12 +68,6 @@ final class TaskLoop implements Runnable {
     private boolean mustAbort = true;
     /// What went wrong in a call from the consumer, to be thrown when it has returned.
     private Cleanup callbacks = new Cleanup();
-    private long commitAtMs;
-    private long standbyAtMs;
-    private long tellFillingAtMs;
-    private long tellMovesAtMs;
-    private long sentAtMs;
-    private int cameCount;
     private long failingSinceMs = -1;
     private final FollowUp followUp = new FollowUp();
 
@@ -102,12 +78,9 @@ final class TaskLoop implements Runnable {
         this.number = number;
         this.settings = application.config().settings();
         this.clock = application.world().clock();
-        this.programClock = application.hooks().wallMs();
-        this.commitMs = Math.min(application.config().commitIntervalMs(), NEVER_MS);
         this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
                 () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
-        this.sendsWhenIdle = application.clients().sendsWhenIdle();
         this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
     }
 
@@ -164,8 +137,7 @@ final class TaskLoop implements Runnable {
         tasks = new Tasks(application, consumer, sender, restorer, new Surroundings(
                 config, null, memory.cache(), application.directory().path().toFile(), application.globals().stores(),
                 application.metrics()), meters);
-        committer = new TaskCommitter(consumer, sender, config.exactlyOnce());
-        purger = new RepartitionPurger(application);
+        work = new TaskWork(application, watch, consumer, sender, restorer, tasks, memory, meters);
         consumer.subscribe(application.inputs(), new Rebalances(), member);
     }
 
@@ -200,7 +172,7 @@ final class TaskLoop implements Runnable {
     /// Commits, and gives up the tasks that the last assignment does not have.
     private void letGo(Collection<TopicPartition> revoked) {
         if (tasks.wouldLoseWork(member.active())) {
-            boolean isCommitted = commit(deleted(revoked));
+            boolean isCommitted = work.commit(deleted(revoked));
             if (!isCommitted) throw new TaskMigratedException("The group took no commit for tasks that are to go");
         }
         tasks.assign(member.active(), member.assignment().standby());
@@ -245,7 +217,7 @@ final class TaskLoop implements Runnable {
 
     private void turn() {
         try {
-            work();
+            step();
             failingSinceMs = -1;
         } catch (TaskMigratedException gone) {
             LOG.warn("{} begins anew with its tasks: {}", name, gone.getMessage());
@@ -271,21 +243,20 @@ final class TaskLoop implements Runnable {
         consumer.rejoin();
     }
 
-    private void work() {
+    private void step() {
         abortIfDue();
         boolean isResting = departure != null && !depart();
         if (isEnding) return;
         boolean isRestoring = !isPaused && tasks.isRestoring();
-        receive(isRestoring ? Duration.ZERO : isResting ? BESIDE : patience());
+        receive(isRestoring ? Duration.ZERO : isResting ? TaskWork.BESIDE : work.patience(isPaused));
         if (isEnding) return;
         abortIfDue();
         if (tasks.isWaiting()) tasks.open();
-        restore(!isPaused && tasks.isRestoring());
+        work.restore(isPaused, member.assignment().directions().coming());
         if (isAssigned && !tasks.isWaitingToRun() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
-        if (!isPaused && !isResting && !isFull()) process();
-        regulate();
-        commitInTime();
-        purger.purge();
+        if (!isPaused && !isResting) work.process();
+        work.regulate();
+        work.commitInTime();
         if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
         sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
@@ -297,7 +268,7 @@ final class TaskLoop implements Runnable {
         switch (next) {
             case WORK, REST -> { }
             case ASK -> {
-                commit(Set.of());
+                work.commit(Set.of());
                 consumer.rejoin();
             }
             case LEAVE -> end(true);
@@ -315,173 +286,17 @@ final class TaskLoop implements Runnable {
     }
 
     private void receive(Duration timeout) {
-        long fromNanos = clock.nowNanos();
-        List<PolledRecords> came = consumer.poll(sendInTime(timeout));
-        long pollNanos = clock.nowNanos() - fromNanos;
-        application.metrics().tick(clock.nowMs());
-        cameCount = 0;
-        for (PolledRecords each : came) {
-            HeldTask reader = tasks.reader(each.partition());
-            // The task was dropped. It reads these records again when it is back.
-            if (reader == null) {
-                consumer.pause(List.of(each.partition()));
-                continue;
-            }
-            cameCount += each.records().size();
-            reader.progress.received(each.partition(), each.records().getLast().offset());
-            reader.task.add(each.partition(), each.records());
-        }
-        meters.polled(cameCount, pollNanos);
+        work.receive(timeout);
         if (!callbacks.hasFailed()) return;
         Cleanup failed = callbacks;
         callbacks = new Cleanup();
         failed.rethrow();
     }
 
-    /// A thread that keeps up with its input has few results at a time, so they need not wait for others to go with
-    /// them. Small requests are dear, so not more often than each few milliseconds.
-    ///
-    /// @return how long to wait for records
-    private Duration sendInTime(Duration timeout) {
-        if (!sendsWhenIdle || !sender.isHolding()) return timeout;
-        long nowMs = clock.nowMs();
-        long leftMs = sentAtMs + IDLE_SEND_MS - nowMs;
-        if (leftMs <= 0 && cameCount < MANY_RECORDS) {
-            sentAtMs = nowMs;
-            sender.sendNow();
-            return timeout;
-        }
-        long waitMs = leftMs > 0 ? leftMs : IDLE_SEND_MS;
-        return timeout.toMillis() < waitMs ? timeout : Duration.ofMillis(waitMs);
-    }
-
-    /// How long to wait for records: until something else is due.
-    private Duration patience() {
-        long waitMs = settings.get(StreamsSettings.POLL_MS);
-        if (isPaused || isFull()) return Duration.ofMillis(waitMs);
-        if (tasks.isWaiting()) waitMs = Math.min(waitMs, BESIDE.toMillis());
-        if (restorer.isBehind()) waitMs = Math.min(waitMs, 1);
-        long programMs = programClock.getAsLong();
-        for (HeldTask each : tasks.all()) {
-            if (!each.isRunning()) continue;
-            if (each.isBusy) return Duration.ZERO;
-            waitMs = Math.min(waitMs, each.task.nextPunctuationMs() - programMs);
-            if (each.task.hasProgressed()) waitMs = Math.min(waitMs, Math.max(1, commitAtMs - clock.nowMs()));
-        }
-        return Duration.ofMillis(Math.max(0, waitMs));
-    }
-
-    private void restore(boolean isUrgent) {
-        long nowMs = clock.nowMs();
-        if (!isPaused && (isUrgent || nowMs >= standbyAtMs || restorer.isBehind())) {
-            standbyAtMs = nowMs + settings.get(StreamsSettings.POLL_MS);
-            tasks.startComplete(false);
-            restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
-            // Running tasks have turns of poll.ms, and state that they wait to move with gets as much.
-            boolean hasMore = true;
-            while (hasMore && restorer.isBehind()
-                    && clock.nowMs() < standbyAtMs) hasMore = restorer.step(Duration.ZERO);
-            if (restorer.hasCaughtUp()) watch.copiesCaughtUp();
-        }
-        if (nowMs >= tellMovesAtMs) {
-            tellMovesAtMs = nowMs + TELL_MOVES_MS;
-            tasks.tellMoves(member.assignment().directions().coming());
-        }
-        tasks.startComplete(isPaused);
-        if (!isUrgent) {
-            tellFillingAtMs = nowMs + TELL_FILLING_MS;
-        } else if (nowMs >= tellFillingAtMs) {
-            tellFillingAtMs = nowMs + TELL_FILLING_MS;
-            tasks.tellFilling();
-        }
-    }
-
-    /// Gives the tasks turns, until none has anything left to do or it is time to poll.
-    private void process() {
-        long untilMs = clock.nowMs() + settings.get(StreamsSettings.POLL_MS);
-        boolean isFirst = true;
-        boolean isAnyBusy;
-        do {
-            isAnyBusy = false;
-            for (HeldTask each : tasks.all()) {
-                if (each.isRunning() && (isFirst || each.isBusy)) isAnyBusy |= process(each);
-            }
-            isFirst = false;
-        } while (isAnyBusy && clock.nowMs() < untilMs && !isFull());
-    }
-
-    /// Whether changes of stores have to be written before more records are processed.
-    private boolean isFull() {
-        long bytesMax = memory.uncommittedBytesMax();
-        if (!application.config().exactlyOnce()) bytesMax = Math.min(bytesMax, PERSIST_BYTES);
-        return tasks.uncommittedBytes() > bytesMax && tasks.hasProgressed();
-    }
-
-    /// @return whether the task has more to do
-    private boolean process(HeldTask held) {
-        StreamTask task = held.task;
-        // A task with several inputs waits for those that have more to come.
-        if (task.inputs().size() > 1) {
-            for (TopicPartition each : task.inputs()) task.caughtUp(each, consumer.lag(each) == 0);
-        }
-        long nowMs = programClock.getAsLong();
-        long fromNanos = clock.nowNanos();
-        int count = 0;
-        while (count < held.turnRecords && task.process(nowMs)) count++;
-        long doneNanos = clock.nowNanos();
-        held.tookTurn(count, doneNanos - fromNanos);
-        held.progress.idle(count == 0, nowMs);
-        meters.processed(count, doneNanos - fromNanos);
-        if (task.punctuate(nowMs)) {
-            long nanos = clock.nowNanos() - doneNanos;
-            meters.punctuated(nanos);
-            task.meters().punctuated(nanos);
-        }
-        return held.isBusy;
-    }
-
-    /// Has the consumer wait with partitions of which many records are here already.
-    private void regulate() {
-        int most = settings.get(StreamsSettings.BUFFERED_RECORDS_PER_PARTITION);
-        long bufferedBytes = 0;
-        for (HeldTask each : tasks.all()) bufferedBytes += each.task.bufferedBytes();
-        memory.holds(tasks.uncommittedBytes(), bufferedBytes);
-        if (memory.hasEnoughInput()) most = 0;
-        for (HeldTask each : tasks.all()) {
-            if (!each.isRunning()) continue;
-            for (TopicPartition input : each.task.inputs()) {
-                if (each.task.buffered(input) > most) {
-                    if (each.full.add(input)) consumer.pause(List.of(input));
-                } else if (each.full.remove(input)) {
-                    consumer.resume(List.of(input));
-                }
-            }
-        }
-    }
-
-    private void commitInTime() {
-        if (!application.config().exactlyOnce() && isFull()) committer.persist(tasks.all());
-        boolean isWanted = clock.nowMs() >= commitAtMs || isFull();
-        for (HeldTask each : tasks.all()) isWanted |= each.isRunning() && each.task.commitWanted();
-        if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
-    }
-
-    /// @return false if the group takes no commits just now
-    private boolean commit(Set<TopicPartition> deleted) {
-        long fromNanos = clock.nowNanos();
-        Map<TopicPartition, OffsetAndMetadata> done = committer.commit(tasks.all(), deleted);
-        if (done == null) return false;
-        if (done.isEmpty()) return true;
-        meters.committed(clock.nowNanos() - fromNanos);
-        done.forEach((input, next) -> tasks.reader(input).progress.committed(input, next.offset()));
-        purger.committed(done);
-        return true;
-    }
-
     /// Commits as soon as the group is through with a rebalance, if there is one.
     private void commitAtTheEnd() {
         long untilMs = clock.nowMs() + FAREWELL_MS;
-        while (!commit(Set.of())) {
+        while (!work.commit(Set.of())) {
             if (clock.nowMs() > untilMs) throw new TimeoutException("The group is still rebalancing");
             receive(Duration.ofMillis(10));
         }
@@ -569,7 +384,7 @@ final class TaskLoop implements Runnable {
     }
 
     private void close(boolean isClean) {
-        boolean isCommitted = isClean && committer != null
+        boolean isCommitted = isClean && work != null
                 && quietly("commit at its end; what it did since the last commit is done again", this::commitAtTheEnd);
         isClosed = true;
         if (tasks != null) quietly("close a task", () -> tasks.closeAll(isCommitted));
