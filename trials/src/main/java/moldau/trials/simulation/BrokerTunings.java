@@ -11,7 +11,7 @@ import java.util.List;
 /// Topics that say nothing themselves have these, too, and keep all they have.
 final class BrokerTunings {
     private static final String UNLOCKED = "listeners of simulated nodes have no locks";
-    private static final String TIERED = "there is no tiered storage";
+    private static final String TIERED = "simulated clusters have no tier";
     private static final String OF_TOPICS = "would let records go from topics that are to keep them; see TopicTunings";
     private static final String PLUG_INS = "simulated nodes load no plug-ins";
     private static final long DAY_MS = 86_400_000;

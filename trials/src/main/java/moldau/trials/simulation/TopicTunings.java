@@ -11,7 +11,7 @@ import moldau.wire.message.CreateTopicsRequest;
 /// What a [Steward] changes of a topic: every setting there is. Under none of the values may anything be lost that
 /// [Remains] holds for kept.
 final class TopicTunings {
-    private static final String TIERED = "there is no tiered storage: what asks for it is refused";
+    private static final String TIERED = "simulated clusters have no tier";
     private static final long WEEK_MS = 604_800_000;
     private static final int SEGMENT_BYTES_MIN = 1024;
 
