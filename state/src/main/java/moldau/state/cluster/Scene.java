@@ -54,9 +54,12 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
 
     /// What an election in this partition goes by.
     PartitionChange.Around around(String topic, PartitionImage partition, IntPredicate isAlive) {
+        return around(topic, broker -> isAlive.test(broker) && isOnline(partition, broker));
+    }
+
+    private PartitionChange.Around around(String topic, IntPredicate mayLead) {
         return new PartitionChange.Around(
-                broker -> isAlive.test(broker) && isOnline(partition, broker),
-                minIsr(topic), image.isElrEnabled(), image.metadataVersion(), this::directory);
+                mayLead, minIsr(topic), image.isElrEnabled(), image.metadataVersion(), this::directory);
     }
 
     private boolean isOnline(PartitionImage partition, int broker) {
@@ -72,9 +75,17 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
             IntPredicate isAlive, List<MetadataRecord> records) {
         PartitionImage partition = topic.partition(index);
         PartitionChangeRecord change = PartitionChange.of(topic.id(), index, partition, wanted,
-                around(topic.name(), partition, isAlive));
+                isOnlyReplicaBack(partition, wanted.moved()) ? around(topic.name(), isAlive)
+                        : around(topic.name(), partition, isAlive));
         if (change != null) records.add(change);
         return change;
+    }
+
+    /// A broker with a new disk may be let in before it has said where its replicas lie, and nothing would elect them
+    /// afterwards. Where there are other replicas it has to stay so: one of those may still have the records.
+    private boolean isOnlyReplicaBack(PartitionImage partition, PartitionChange.Moved moved) {
+        return moved != null && !partition.hasLeader() && partition.replicas().size() == 1
+                && image.broker(moved.broker()).isOnline(moved.directory());
     }
 
     /// Why a request of this life of a broker is refused: it is not registered, or another life is.

@@ -271,6 +271,26 @@ class BrokerLifeTest {
     }
 
     @Test
+    void anOnlyReplicaLeadsAgainFromANewDiskThatIsReportedLate() {
+        Uuid fresh = new Uuid(77, 5000);
+        stage.start(1, 2);
+        stage.create(Stage.topic("alone", new int[] {1}));
+        stage.create(Stage.topic("two", new int[] {1, 2}));
+        stage.heartbeat(stage.beat(2).withWantFence(true));
+        stage.pass(60_000);
+        stage.register(Stage.registration(1, 2).withLogDirs(List.of(fresh)));
+        stage.heartbeat(stage.beat(1));
+        assertEquals(PartitionImage.NO_LEADER, stage.partition("alone", 0).leader());
+
+        for (String topic : List.of("alone", "two")) {
+            stage.ask(it -> it.assignReplicasToDirs(Requests.assign(stage.image(), 1, fresh, topic, 0)));
+        }
+
+        assertEquals(1, stage.partition("alone", 0).leader());
+        assertEquals(PartitionImage.NO_LEADER, stage.partition("two", 0).leader(), "broker 2 has its records");
+    }
+
+    @Test
     void cordonedDirectoriesTakeNoNewReplicas() {
         stage.start(1);
 

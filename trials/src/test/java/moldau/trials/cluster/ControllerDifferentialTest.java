@@ -270,6 +270,9 @@ class ControllerDifferentialTest {
                             directory(id, random.nextInt(3)),
                             List.of(new AssignReplicasToDirsRequest.Topic(topic.id(), List.of(
                                     new AssignReplicasToDirsRequest.Partition(index)))))));
+            // We differ on purpose: an only replica is elected when its directory is reported.
+            PartitionImage partition = topic.partition(index);
+            if (partition != null && !partition.hasLeader() && partition.replicas().equals(Ids.of(id))) return;
             both.what = request.toString();
             int from = both.end();
             Object theirs = both.theirs(it -> it.assignReplicasToDirs(ApacheController.context(),
