@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,10 @@ class BothProtocolsTest {
             return found[0].state().equals("Stable") && found[0].members().size() == members
                     && found[0].members().stream().mapToInt(each -> each.assigned().size()).sum() == TASKS;
         });
-        return found[0];
+        // Apache's broker lists members in no order.
+        GroupDescription it = found[0];
+        return new GroupDescription(it.group(), it.type(), it.protocolType(), it.state(), it.assignor(), it.epoch(),
+                it.targetEpoch(), it.members().stream().sorted(Comparator.comparing(each -> each.id())).toList());
     }
 
     private static Properties settings(Lab lab, String protocol, int number) {
