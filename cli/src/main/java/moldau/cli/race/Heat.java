@@ -55,7 +55,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
     static final List<Heat> ALL = List.of(
             of("broker-produce-16k", Rival.BROKER, "produce 1 KB records in batches of 16 KB", Unit.RECORD, 100_000,
                     "produce " + KB),
-            of("broker-produce-256k", Rival.BROKER, "the same in batches of 256 KB", Unit.RECORD, 200_000,
+            of("broker-produce-256k", Rival.BROKER, "produce in batches of 256 KB", Unit.RECORD, 200_000,
                     "produce batch.size=262144 linger.ms=20 " + KB),
             of("broker-fetch", Rival.BROKER, "fetch 1 KB records, 1 MB a partition", Unit.RECORD, 600_000,
                     "consume stored=100000 " + KB),
@@ -70,7 +70,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
             of("broker-queue", Rival.BROKER, "a queue of 1 KB jobs, as a share group", Unit.JOB, 50_000,
                     "queue " + JOBS),
             of("broker-latency", Rival.BROKER, "producer to consumer, 1,000 records/s", Unit.P99, 1000, "latency"),
-            of("rabbit-queue", Rival.RABBIT, "the same queue beside a quorum queue", Unit.JOB, 20_000,
+            of("rabbit-queue", Rival.RABBIT, "a queue of 1 KB jobs, beside a quorum queue", Unit.JOB, 20_000,
                     "queue " + JOBS),
             of("client-produce-100", Rival.CLIENT, "producer, keyed strings of 100 B", Unit.RECORD, 1_000_000,
                     "produce " + SMALL),

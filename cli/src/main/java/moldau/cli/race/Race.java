@@ -89,7 +89,7 @@ final class Race {
             if (!runAll(ofBrokers, each -> run(each, new Side(client, words(each, ours), ours.meter()),
                     new Side(client, words(each, theirs), theirs.meter())))) return;
         }
-        if (racesNodes) ofNodes("memory after the loads", MEGABYTES, ours.meter().peakMb(), theirs.meter().peakMb());
+        if (racesNodes) ofNodes("peak memory under load", MEGABYTES, ours.meter().peakMb(), theirs.meter().peakMb());
     }
 
     private static List<Heat> of(List<Heat> heats, Rival rival) {

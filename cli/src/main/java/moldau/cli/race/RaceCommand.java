@@ -26,7 +26,7 @@ public final class RaceCommand {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
-                .flag("--quick", "five minutes on two cores, instead of twenty")
+                .flag("--quick", "under five minutes on two cores; else more and longer rounds")
                 .value("--only", "line", "those whose names begin so: node, broker, client, streams-join; may repeat")
                 .value("--kafka", "folder", "an installation of Apache Kafka; else Maven fetches "
                         + PeerJars.KAFKA_VERSION)
@@ -110,7 +110,7 @@ public final class RaceCommand {
         if (given.has("--quick")) command.add("--quick");
         given.all("--only").forEach(each -> command.add("--only " + each));
         return List.of(
-                "Written by `" + String.join(" ", command) + "`: Moldau " + Version.text() + " beside Apache Kafka "
+                "Written by `" + String.join(" ", command) + "`: " + Version.text() + " beside Apache Kafka "
                         + peers.version() + ", both with their default settings.",
                 "The machine, which nodes and loads share: " + machine() + ".",
                 "A ratio is Moldau's figure to the peer's, and less is better. A load runs on both sides in turn, "

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 /// recorder found running most often. The recording stays beside the logs.
 final class RaceProfile {
     private static final int METHODS_NAMED = 4;
-    private static final Pattern HOT_METHOD = Pattern.compile("(?:\\w+\\.)*([\\w$]+\\.[\\w$<>]+)\\(.* ([\\d.]+)%");
+    /// A round that is nearly all the kernel's leaves a handful, and those say nothing.
+    private static final int SAMPLES_MIN = 30;
+    private static final Pattern HOT_METHOD =
+            Pattern.compile("(?:\\w+\\.)*([\\w$]+\\.[\\w$<>]+)\\(.* ([\\d,]+) +([\\d.]+)%");
 
     interface Watched {
         ProcessMeter.Cpu run() throws IOException;
@@ -44,12 +47,13 @@ final class RaceProfile {
     /// @param view the lines of `jfr view hot-methods`
     static List<String> hottest(List<String> view) {
         var methods = new ArrayList<String>();
+        long samples = 0;
         for (String line : view) {
             Matcher row = HOT_METHOD.matcher(line.strip());
-            if (row.matches() && methods.size() < METHODS_NAMED) {
-                methods.add(Math.round(Double.parseDouble(row.group(2))) + " % in " + row.group(1));
-            }
+            if (!row.matches()) continue;
+            samples += Long.parseLong(row.group(2).replace(",", ""));
+            methods.add(Math.round(Double.parseDouble(row.group(3))) + " % in " + row.group(1));
         }
-        return methods;
+        return samples < SAMPLES_MIN ? List.of() : methods.stream().limit(METHODS_NAMED).toList();
     }
 }

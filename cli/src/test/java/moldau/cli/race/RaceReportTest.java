@@ -49,5 +49,6 @@ class RaceReportTest {
                 "Method                                              Samples Percent",
                 "java.lang.String.<init>(byte[], int, int, Charset)      120  40.54%",
                 "moldau.wire.conversation.Link$Session.frame(ByteBuffer)  20   6.76%")));
+        assertEquals(List.of(), RaceProfile.hottest(List.of("java.lang.String.length()   5  62.50%")));
     }
 }
