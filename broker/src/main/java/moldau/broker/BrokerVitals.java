@@ -64,11 +64,18 @@ record BrokerVitals(
     /// @return the partitions here; null if a loop does not answer
     List<PartitionFigures> glance(Readings to) {
         var asked = new ArrayList<Asked<List<PartitionFigures>>>();
+        for (BrokerLoop loop : loops) asked.add(ask(loop, () -> PartitionFigures.of(loop.shard())));
+        List<PartitionFigures> all = joined(asked);
+        // Afterwards: a loop counts a request when its answer has left, and has ended that turn by now.
         for (BrokerLoop loop : loops) {
-            asked.add(ask(loop, () -> PartitionFigures.of(loop.shard())));
             loop.shard().traffic().tell(to);
             loop.connections().meters().tell(to);
         }
+        return all;
+    }
+
+    /// @return null if a loop does not answer
+    private static List<PartitionFigures> joined(List<Asked<List<PartitionFigures>>> asked) {
         var all = new ArrayList<PartitionFigures>();
         for (Asked<List<PartitionFigures>> each : asked) {
             List<PartitionFigures> known = each.await();
