@@ -10,10 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,6 +109,34 @@ public final class Utils {
         var properties = new Properties();
         properties.putAll(entries);
         return properties;
+    }
+
+    public static Properties mkObjectProperties(Map<String, Object> entries) {
+        var properties = new Properties();
+        properties.putAll(entries);
+        return properties;
+    }
+
+    /// What the iterator has left.
+    public static <T> List<T> toList(Iterator<T> iterator) {
+        return toList(iterator, _ -> true);
+    }
+
+    public static <T> List<T> toList(Iterator<T> iterator, Predicate<T> isWanted) {
+        var all = new ArrayList<T>();
+        iterator.forEachRemaining(each -> {
+            if (isWanted.test(each)) all.add(each);
+        });
+        return all;
+    }
+
+    /// An interrupt ends it early, and stays set.
+    public static void sleep(long ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     public static String[] enumOptions(Class<? extends Enum<?>> type) {
