@@ -82,8 +82,8 @@ class QuotasTest {
 
     private static void write(String topic, String clientId) {
         Map<String, Object> settings = client(clientId);
-        // Requests that come together may all be begun before the first is answered. Their debt would outlast the test.
-        settings.put("max.in.flight.requests.per.connection", 1);
+        // A record to each request: batches would grow else, and nobody waits for the debt of the last one.
+        settings.put("batch.size", 16_384);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
         }
