@@ -61,5 +61,11 @@ try {
 }
 for (const page of pages) await page.getByText('No connection').waitFor({ state: 'detached' })
 
+const half = route => route.fulfill({ status: 200, contentType: 'application/json', body: '{"topics":[' })
+await topics.route('**/api/topics', half)
+await topics.getByText(/No connection.*What you see is from/).waitFor()
+await topics.unroute('**/api/topics', half)
+await topics.getByText('No connection').waitFor({ state: 'detached' })
+
 await browser.close()
 assert.deepEqual(errors, [])

@@ -11,8 +11,19 @@ export class Refused extends Error {
   }
 }
 
+/** An answer that breaks off after its head is none. A refusal is one even without its reason. */
+async function bodyOf(response) {
+  if (!response.ok) return response.json().catch(() => ({}));
+  try {
+    const text = await response.text();
+    return text ? JSON.parse(text) : {};
+  } catch (cause) {
+    throw new Error('The node’s answer broke off.', { cause });
+  }
+}
+
 async function answer(response) {
-  const body = await response.json().catch(() => ({}));
+  const body = await bodyOf(response);
   // The session is over: whoever comes back sees this page again.
   if (response.status === 401)
     location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
