@@ -36,8 +36,8 @@
     <module>demo</module>
     <module>cli</module>
     <module>trials</module>
-    <module>kafka-tests</module>
     <module>swap</module>
+    <module>kafka-tests</module>
     <module><!-- It has no code. -->bom</module>
   </modules>
 

@@ -26,49 +26,31 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
-/// The class path on which Apache's tests meet our code: our client and Streams under Apache's package names, and
+/// The class path on which Apache's tests meet our code: the jars that users put in the place of Apache's, and
 /// behind them Apache's own classes with emptied methods. So a test that reaches for something of which we have no
 /// counterpart fails by saying so, and is never served by Apache's code.
 final class JudgedJars {
     private static final String SERVICES = "META-INF/services/";
-    private static final String TOPIC_PARTITION = "moldau/client/TopicPartition";
-    private static final List<Map.Entry<String, String>> PACKAGES = List.of(
-            Map.entry("moldau/client/common/", "org/apache/kafka/common/"),
-            Map.entry("moldau/client/", "org/apache/kafka/clients/"),
-            Map.entry("moldau/streams/", "org/apache/kafka/streams/"));
     private static final Pattern APACHE_MAIN = Pattern.compile("kafka(?!-test-common)[-_].*(?<!-test)\\.jar");
-    private static final Pattern APACHE_LIBRARY =
-            Pattern.compile("kafka-(clients|streams|streams-test-utils)-[0-9.]+\\.jar");
-
-    private static final Remapper APACHES_NAMES = new Remapper(Opcodes.ASM9) {
-        @Override
-        public String map(String internalName) {
-            return apachesName(internalName, '/');
-        }
-
-        /// Settings name classes in texts.
-        @Override
-        public Object mapValue(Object value) {
-            return value instanceof String text ? apachesName(text, '.') : super.mapValue(value);
-        }
-    };
+    /// Jars, or folders of classes where the build has not packed them.
+    private static final Pattern SWAPPED = Pattern.compile("/(swap/kafka-[a-z-]+/target/|moldau-kafka-[^/]+\\.jar$)");
+    /// Ours has what frameworks call. It is no public class, and the tests' tools want all of it.
+    private static final String UTILS = "org/apache/kafka/common/utils/Utils.class";
 
     private JudgedJars() {}
 
     /// Writes the two jars into `folder`, and gives the whole class path.
     static String classPath(Path folder) throws IOException {
-        List<Path> ours = List.of(home(moldau.client.Producer.class), home(moldau.streams.Topology.class),
-                home(moldau.streams.TopologyTestDriver.class));
         Path standIns = home(JudgedJars.class);
         List<Path> all = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(each -> Path.of(each).toAbsolutePath()).filter(Files::exists).toList();
+        List<Path> ours = all.stream().filter(each -> SWAPPED.matcher(each.toString()).find()).toList();
+        if (ours.isEmpty()) throw new IllegalStateException("the swapped jars are not on the class path " + all);
         List<Path> apaches = named(all, APACHE_MAIN);
 
         var path = new ArrayList<>(List.of(standIns,
-                write(folder.resolve("ours.jar"), renamed(ours, named(all, APACHE_LIBRARY))),
+                write(folder.resolve("ours.jar"), probed(ours)),
                 write(folder.resolve("emptied.jar"), emptied(apaches))));
         all.stream().filter(each -> !each.equals(standIns) && !ours.contains(each) && !apaches.contains(each))
                 .forEach(path::add);
@@ -87,42 +69,10 @@ final class JudgedJars {
         }
     }
 
-    private static String apachesName(String name, char separator) {
-        String partition = TOPIC_PARTITION.replace('/', separator);
-        if (name.equals(partition) || name.startsWith(partition + "$")) {
-            return "org/apache/kafka/common/TopicPartition".replace('/', separator)
-                    + name.substring(partition.length());
-        }
-        for (Map.Entry<String, String> each : PACKAGES) {
-            if (name.startsWith(each.getKey().replace('/', separator))) {
-                return each.getValue().replace('/', separator) + name.substring(each.getKey().length());
-            }
-        }
-        return name;
-    }
-
-    private static Map<String, byte[]> renamed(List<Path> ours, List<Path> apaches) throws IOException {
+    private static Map<String, byte[]> probed(List<Path> ours) throws IOException {
         var files = new TreeMap<String, byte[]>();
-        var bridges = new Bridges();
-        read(apaches, (name, bytes) -> {
-            if (name.endsWith(".class")) bridges.theirs(bytes);
-        });
-        read(ours, (name, bytes) -> {
-            if (name.startsWith(SERVICES)) {
-                String classes = new String(bytes, UTF_8).lines().map(each -> apachesName(each, '.') + "\n")
-                        .collect(Collectors.joining());
-                files.put(SERVICES + apachesName(name.substring(SERVICES.length()), '.'), classes.getBytes(UTF_8));
-                return;
-            }
-            if (!name.endsWith(".class")) {
-                files.put(name, bytes);
-                return;
-            }
-            var writer = new ClassWriter(0);
-            new ClassReader(bytes).accept(new ClassRemapper(writer, APACHES_NAMES), 0);
-            bridges.ours(writer.toByteArray());
-        });
-        bridges.all().forEach((name, bytes) -> files.put(name + ".class", bytes));
+        read(ours, (name, bytes) -> files.put(name, Probes.added(name, bytes)));
+        files.remove(UTILS);
         return files;
     }
 
