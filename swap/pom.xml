@@ -22,9 +22,11 @@
   </modules>
 
   <properties>
-    <!-- Its jars are made of the classes of others, whose sources and javadoc have other names. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- A module that is a library skips no more, and names the jars of the sources that it is made of. -->
     <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>${maven.source.skip}</maven.javadoc.skip>
+    <sources.jars/>
+    <sources.folder>${project.build.directory}/renamed-sources</sources.folder>
   </properties>
 
   <build>
@@ -69,4 +71,66 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <id>dist</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rename-sources</id>
+                <phase>prepare-package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${maven.source.skip}</skip>
+                  <executable>java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-classpath</argument>
+                    <classpath>
+                      <dependency>dev.moldau:moldau-swap-renamer</dependency>
+                    </classpath>
+                    <argument>moldau.swap.renamer.Renamer</argument>
+                    <argument>${sources.folder}</argument>
+                    <argument>${sources.jars}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- After the compiler, which is not to see them. -->
+                <id>renamed-sources</id>
+                <phase>prepare-package</phase>
+                <goals><goal>add-source</goal></goals>
+                <configuration>
+                  <sources><source>${sources.folder}</source></sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- From below the roots the tool does not find the machinery's sources, which would need all their libraries. -->
+              <sourcepath>${sources.folder}/org;${project.build.sourceDirectory}/org</sourcepath>
+              <sourceFileIncludes><sourceFileInclude>**/*.java</sourceFileInclude></sourceFileIncludes>
+              <sourceFileExcludes><sourceFileExclude>**/internals/**</sourceFileExclude></sourceFileExcludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

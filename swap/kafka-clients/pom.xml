@@ -11,6 +11,11 @@
   <name>moldau-kafka-clients</name>
   <description>In the place of org.apache.kafka:kafka-clients.</description>
 
+  <properties>
+    <maven.source.skip>false</maven.source.skip>
+    <sources.jars>../../base/target/moldau-base-${project.version}-sources.jar${path.separator}../../wire/target/moldau-wire-${project.version}-sources.jar${path.separator}../../client/target/moldau-client-${project.version}-sources.jar</sources.jars>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><scope>runtime</scope></dependency>

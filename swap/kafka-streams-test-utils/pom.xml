@@ -11,6 +11,11 @@
   <name>moldau-kafka-streams-test-utils</name>
   <description>In the place of org.apache.kafka:kafka-streams-test-utils.</description>
 
+  <properties>
+    <maven.source.skip>false</maven.source.skip>
+    <sources.jars>../../streams-test/target/moldau-streams-test-${project.version}-sources.jar</sources.jars>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-kafka-streams</artifactId><version>${project.version}</version></dependency>
     <!-- Build time only: the jar holds their classes under other names. -->

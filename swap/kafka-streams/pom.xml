@@ -11,6 +11,11 @@
   <name>moldau-kafka-streams</name>
   <description>In the place of org.apache.kafka:kafka-streams.</description>
 
+  <properties>
+    <maven.source.skip>false</maven.source.skip>
+    <sources.jars>../../streams/target/moldau-streams-${project.version}-sources.jar</sources.jars>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-kafka-clients</artifactId><version>${project.version}</version></dependency>
     <!-- As with Apache's, stores are on disk unless a program says otherwise. -->

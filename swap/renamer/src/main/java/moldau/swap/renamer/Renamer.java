@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /// `Renamer FOLDER CLASS_PATH` writes the classes of our modules into the folder, under the names of [SwapNames].
+/// Given the jars of their sources, it writes those.
 public final class Renamer {
     private static final String SERVICES = "META-INF/services/";
     private static final String CLASS = ".class";
@@ -66,6 +67,8 @@ public final class Renamer {
             byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
             Files.write(target, Entrances.watched(name, RemovedMethods.restored(name, linkable)));
+        } else if (path.endsWith(RenamedSource.JAVA)) {
+            Files.writeString(target, RenamedSource.of(file));
         } else {
             Files.copy(file, target);
         }
