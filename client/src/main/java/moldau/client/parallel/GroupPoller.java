@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.TopicPartition;
@@ -13,6 +14,7 @@ import moldau.client.common.errors.RetriableException;
 import moldau.client.consumer.CommitFailedException;
 import moldau.client.consumer.Consumer;
 import moldau.client.consumer.ConsumerRebalanceListener;
+import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.ConsumerRecords;
 import moldau.client.consumer.OffsetAndMetadata;
 import org.slf4j.Logger;
@@ -94,14 +96,28 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
     private void poll() {
         boolean isIdle = handlers.ask(WorkSchedule::isIdle) && consumer.paused().isEmpty();
         ConsumerRecords<byte[], byte[]> records = consumer.poll(isIdle ? IDLE_POLL : BUSY_POLL);
-        var moved = new HashSet<>(records.partitions());
-        moved.addAll(records.nextOffsets().keySet());
-        handlers.tell(schedule -> {
-            for (TopicPartition each : moved) {
-                OffsetAndMetadata next = records.nextOffsets().get(each);
-                schedule.add(each, records.records(each), next == null ? -1 : next.offset());
+        for (TopicPartition each : records.partitions()) pass(each, records.records(each), -1);
+        passPositions();
+        handlers.startWhatMay();
+    }
+
+    /// Positions move without records too. One that `auto.offset.reset=latest` has given must be committed, or the next
+    /// owner would begin at a later end and skip what lies between.
+    private void passPositions() {
+        var owned = new HashSet<>(consumer.assignment());
+        owned.retainAll(handlers.ask(WorkSchedule::assignment));
+        for (TopicPartition each : owned) {
+            try {
+                pass(each, List.of(), consumer.position(each, Duration.ZERO));
+            } catch (RetriableException _) {
+                // It is being looked for, and is asked for again after the next poll.
             }
-        });
+        }
+    }
+
+    private void pass(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long next) {
+        handlers.ask(schedule -> schedule.add(partition, records, next))
+                .ifPresent(offset -> consumer.seek(partition, offset));
     }
 
     private void commitInTime() {

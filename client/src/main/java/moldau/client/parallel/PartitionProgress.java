@@ -16,7 +16,7 @@ final class PartitionProgress {
     private final ArrayDeque<HeldRecord> queued = new ArrayDeque<>();
     /// Nothing from here on has been admitted.
     private long end;
-    /// Where polls go on; -1 before the first record of a partition that has no commit.
+    /// Where polls go on; -1 until that is known of a partition that has no commit.
     private long position;
     private int heldRecords;
     private long heldBytes;
@@ -84,6 +84,15 @@ final class PartitionProgress {
         assert wasUnfinished : held;
         heldRecords--;
         heldBytes -= held.bytes;
+    }
+
+    /// The commit that tells only of the offsets below `cut`.
+    ///
+    /// @return null if all of those are done
+    OffsetAndMetadata leftBelow(long cut, int charsMax) {
+        var left = new TreeSet<>(unfinished.headSet(cut));
+        if (!left.isEmpty()) return new UnfinishedOffsets(left, Math.min(end, cut)).toCommit(charsMax);
+        return queued.isEmpty() || queued.peek().offset() >= cut ? null : new OffsetAndMetadata(queued.peek().offset());
     }
 
     /// @return null if nothing is known of the partition yet

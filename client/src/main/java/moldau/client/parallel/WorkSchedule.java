@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -56,15 +57,20 @@ final class WorkSchedule {
     /// Takes what a poll has brought of one partition.
     ///
     /// @param next the offset at which polls go on, which may lie beyond markers of transactions; -1 if not known
-    void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long next) {
-        // The log was cut or made anew, so what is known of its offsets is about other records.
-        if (!records.isEmpty() && records.getFirst().offset() < partitions.get(partition).position()) {
-            assign(partition, null);
+    /// @return where polls have to go back to, if the log was cut behind records that are not done
+    OptionalLong add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long next) {
+        long from = records.isEmpty() ? next : records.getFirst().offset();
+        // The log was cut or made anew, so what is known of its offsets from there on is about other records.
+        if (from >= 0 && from < partitions.get(partition).position()) {
+            OffsetAndMetadata left = partitions.get(partition).leftBelow(from, metadataCharsMax);
+            assign(partition, left);
+            if (left != null) return OptionalLong.of(left.offset());
         }
         PartitionProgress progress = partitions.get(partition);
         for (ConsumerRecord<byte[], byte[]> each : records) progress.add(new HeldRecord(each, progress, arrivals++));
         progress.passTo(next);
         admit(progress);
+        return OptionalLong.empty();
     }
 
     private void admit(PartitionProgress progress) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import moldau.client.TopicPartition;
@@ -178,6 +179,26 @@ class ParallelConsumerTest {
         }
         assertEquals(List.of("attempt 1", "attempt 2"), List.copyOf(events));
         assertEquals(1, letters.history().size());
+    }
+
+    @Test
+    void aLogThatIsCutBehindARunningRecordHasItDoneAgain() throws Exception {
+        var isFirst = new AtomicBoolean(true);
+        var mayEnd = new CountDownLatch(1);
+        group.give("a", "b", "c");
+        try (var _ = builder.start(group, record -> {
+            if (record.offset() != 0) return;
+            events.add("began");
+            if (isFirst.getAndSet(false)) mayEnd.await();
+        })) {
+            assertEquals("began", events.take());
+            group.schedulePollTask(() -> group.seek(PARTITION, 1));
+            while (group.position(PARTITION) != 0) pause1Ms();
+            mayEnd.countDown();
+            group.schedulePollTask(() -> group.addRecord(new ConsumerRecord<>("t", 0, 0, "a".getBytes(UTF_8), null)));
+            assertEquals("began", events.take());
+            group.awaitCommitOf(1);
+        }
     }
 
     @Test

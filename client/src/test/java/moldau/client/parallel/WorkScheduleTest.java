@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -19,8 +20,8 @@ class WorkScheduleTest {
 
     private final WorkSchedule schedule = new WorkSchedule(RULES, 4096);
 
-    private void add(TopicPartition partition, long from, long to, int bytes) {
-        schedule.add(partition, LongStream.range(from, to).mapToObj(offset ->
+    private OptionalLong add(TopicPartition partition, long from, long to, int bytes) {
+        return schedule.add(partition, LongStream.range(from, to).mapToObj(offset ->
                 new ConsumerRecord<byte[], byte[]>("t", partition.partition(), offset, null,
                         new byte[bytes])).toList(), to);
     }
@@ -61,6 +62,29 @@ class WorkScheduleTest {
         assertEquals(new OffsetAndMetadata(0), schedule.toCommit(List.of(A)).get(A));
         assertEquals(0, schedule.start(0).offset());
         assertNull(schedule.start(0));
+    }
+
+    @Test
+    void whatIsNotDoneBelowACutOfTheLogIsPolledAgain() {
+        schedule.assign(A, null);
+        add(A, 0, 6, 0);
+        for (HeldRecord each = schedule.start(0); each != null; each = schedule.start(0)) {
+            if (each.offset() == 1) schedule.failed(each, 0);
+            else schedule.succeeded(each);
+        }
+        assertEquals(OptionalLong.of(1), add(A, 4, 5, 0));
+        assertEquals(1, schedule.toCommit(List.of(A)).get(A).offset());
+        assertEquals(OptionalLong.empty(), add(A, 1, 5, 0));
+        assertEquals(1, schedule.start(0).offset());
+        assertEquals(4, schedule.start(0).offset());
+        assertNull(schedule.start(0));
+    }
+
+    @Test
+    void aPositionThatWentBackWithoutRecordsIsCommitted() {
+        schedule.assign(A, new OffsetAndMetadata(500));
+        add(A, 100, 100, 0);
+        assertEquals(new OffsetAndMetadata(100), schedule.toCommit(List.of(A)).get(A));
     }
 
     @Test

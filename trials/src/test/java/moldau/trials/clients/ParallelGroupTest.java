@@ -142,6 +142,20 @@ class ParallelGroupTest {
     }
 
     @Test
+    void whatComesBetweenTwoOwnersOfAQuietPartitionIsNotSkipped() throws Exception {
+        fill("quiet", 1, 1, 2);
+        var handled = new Handled();
+        try (var _ = of("quiet", "auto.offset.reset", "latest").start(handled)) {
+            while (committed("quiet") == null) Thread.sleep(10);
+        }
+        producer.send(new ProducerRecord<>("quiet", bytes(0), bytes(2))).get();
+        try (var _ = of("quiet", "auto.offset.reset", "latest").start(handled)) {
+            handled.count.acquire();
+        }
+        assertEquals(Map.of(0, List.of(2)), handled.values);
+    }
+
+    @Test
     void aBrokerThatTakesLessMetadataGetsLessAndNothingIsSkipped() throws Exception {
         fill("tight", 1, 2, 4000);
         var handled = new Handled();
