@@ -2,6 +2,7 @@ package moldau.test.spring;
 
 import java.util.List;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
@@ -28,6 +29,10 @@ final class EmbeddedBrokerCustomizers implements ContextCustomizerFactory {
             EmbeddedMoldauBroker broker = AnnotatedBroker.start(wish, context.getEnvironment()::resolvePlaceholders);
             ((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(EmbeddedKafkaBroker.BEAN_NAME,
                     new RootBeanDefinition(EmbeddedMoldauBroker.class, () -> broker));
+            // Spring destroys only beans that it has asked for, which a lazy context or one that fails never does.
+            if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry beans) {
+                beans.registerDisposableBean(EmbeddedKafkaBroker.BEAN_NAME, broker);
+            }
         }
     }
 }

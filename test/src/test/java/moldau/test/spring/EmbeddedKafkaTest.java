@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -15,10 +16,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
@@ -48,6 +52,25 @@ class EmbeddedKafkaTest {
         @KafkaListener(topics = "${topic}")
         void hear(String order) {
             heard.add(order);
+        }
+    }
+
+    @EmbeddedKafka
+    private static final class Wishing {}
+
+    @Test
+    void aContextThatFailsEndsItsBroker() {
+        try (var context = new GenericApplicationContext()) {
+            context.registerBean(String.class, () -> {
+                throw new IllegalStateException("a mistake of the program");
+            });
+            new EmbeddedBrokerCustomizers().createContextCustomizer(Wishing.class, List.of())
+                    .customizeContext(context, null);
+            var broker = (EmbeddedMoldauBroker) ((RootBeanDefinition) context
+                    .getBeanDefinition(EmbeddedKafkaBroker.BEAN_NAME)).getInstanceSupplier().get();
+            broker.cluster();
+            assertThrows(BeanCreationException.class, context::refresh);
+            assertThrows(IllegalStateException.class, broker::cluster);
         }
     }
 
