@@ -127,6 +127,10 @@
               <sourcepath>${sources.folder}/org;${project.build.sourceDirectory}/org</sourcepath>
               <sourceFileIncludes><sourceFileInclude>**/*.java</sourceFileInclude></sourceFileIncludes>
               <sourceFileExcludes><sourceFileExclude>**/internals/**</sourceFileExclude></sourceFileExcludes>
+              <!-- It takes the machinery's classes in their place. -->
+              <additionalDependencies>
+                <additionalDependency><groupId>dev.moldau</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
+              </additionalDependencies>
             </configuration>
           </plugin>
         </plugins>
