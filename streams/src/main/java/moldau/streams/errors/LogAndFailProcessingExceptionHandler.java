@@ -2,7 +2,6 @@ package moldau.streams.errors;
 
 import java.util.Map;
 import moldau.streams.processor.api.Record;
-import org.eclipse.jetty.server.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
