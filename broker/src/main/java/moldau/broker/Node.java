@@ -92,7 +92,7 @@ public final class Node {
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
-        this.listeners = new NodeListeners(guards, socketBuffers(settings.settings()));
+        this.listeners = new NodeListeners(guards, plugins, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
@@ -253,10 +253,10 @@ public final class Node {
                 "The node was not up within server.max.startup.time.ms, which is " + startMsMax))));
     }
 
-    /// A controller alone serves as soon as it listens.
+    /// A controller alone serves as soon as it listens and its plug-ins allow.
     private void startAlone() {
         loop.insist(() -> metadataLog.start());
-        ready.complete(null);
+        NodeListeners.eachWhenReady(settings.controllerListeners(), plugins, loop, _ -> { }, ready);
     }
 
     private void startController() {

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -22,14 +23,19 @@ import moldau.broker.security.Guards;
 
 /// The listeners of this node. Opened and closed on the controller's loop or before it turns, read on any thread.
 final class NodeListeners {
+    /// How soon a listener that waits for its authorizer looks again.
+    private static final long UNREADY_NANOS = 20_000_000;
+
     private final Guards guards;
+    private final NodePlugins plugins;
     private final Network.SocketBuffers buffers;
     private final Map<String, Network.Listener> listening = new ConcurrentHashMap<>();
     private final List<BoundListener> open = new CopyOnWriteArrayList<>();
 
     /// @param buffers of clients' sockets
-    NodeListeners(Guards guards, Network.SocketBuffers buffers) {
+    NodeListeners(Guards guards, NodePlugins plugins, Network.SocketBuffers buffers) {
         this.guards = guards;
+        this.plugins = plugins;
         this.buffers = buffers;
     }
 
@@ -48,11 +54,11 @@ final class NodeListeners {
         }
     }
 
-    /// Opens one listener.
+    /// Opens one listener. Who comes before the plug-ins are ready for it waits.
     ///
     /// @throws moldau.base.fault.NetworkFault if the address cannot be had
     BoundListener open(String name, Endpoint at, Backend backend) {
-        var acceptor = new Acceptor(name, backend);
+        var acceptor = new Acceptor(name, backend, plugins.readyFor(name));
         Network.Listener socket = guards.networks().of(name).listen(at, backend.loops(), buffers, acceptor);
         var listener = new BoundListener(name, socket.endpoint(), backend.isController(),
                 guards.authentications().of(name));
@@ -87,18 +93,20 @@ final class NodeListeners {
     private static final class Acceptor implements Network.Accept {
         private final String name;
         private final Backend backend;
+        private final Future<Void> may;
         private final AtomicReference<BoundListener> listener = new AtomicReference<>();
         /// Of the newcomer that was asked about last.
         private long lingerNanos;
 
-        Acceptor(String name, Backend backend) {
+        Acceptor(String name, Backend backend, Future<Void> may) {
             this.name = name;
             this.backend = backend;
+            this.may = may;
         }
 
         @Override
         public long pauseNanos() {
-            return backend.admission.waitNanos(name);
+            return may.state() == Future.State.SUCCESS ? backend.admission.waitNanos(name) : UNREADY_NANOS;
         }
 
         @Override

@@ -87,7 +87,10 @@ public final class Teams {
         @Override
         public Map<Endpoint, ? extends CompletionStage<Void>> start(AuthorizerServerInfo info) {
             var stages = new HashMap<Endpoint, CompletableFuture<Void>>();
-            var soon = CompletableFuture.runAsync(() -> System.setProperty("acme.started." + node, "yes"),
+            @SuppressWarnings("unchecked")
+            var given = (CompletableFuture<Void>) System.getProperties().remove("acme.stage." + node);
+            var soon = given != null ? given : CompletableFuture.runAsync(
+                    () -> System.setProperty("acme.started." + node, "yes"),
                     CompletableFuture.delayedExecutor(700, TimeUnit.MILLISECONDS));
             for (Endpoint each : info.endpoints()) stages.put(each, soon);
             return stages;

@@ -54,7 +54,8 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         this.node = node;
     }
 
-    /// Controllers' listeners do not wait: without them there is no cluster that rules could be read from.
+    /// Controllers' listeners are named as early, for without them there is no cluster that rules could be read from.
+    /// Whether they may serve at once is still the authorizer's to say.
     void start(String clusterId) {
         List<Endpoint> endpoints = node.listeners().stream().map(each -> new Endpoint(each.name(),
                 SecurityProtocol.valueOf(each.protocol().name()), each.at().host(), each.at().port())).toList();
@@ -65,9 +66,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         plugin.begin("start", () -> {
             var stages = authorizer.start(info);
             if (stages == null) return null;
-            stages.forEach((endpoint, stage) -> {
-                if (!early.contains(endpoint.listener())) await(endpoint.listener(), stage);
-            });
+            stages.forEach((endpoint, stage) -> await(endpoint.listener(), stage));
             return null;
         });
     }
@@ -80,7 +79,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
             else may.completeExceptionally(SettingsRefused.because(plugin.refusal("start", thrown)));
         });
         CompletableFuture.delayedExecutor(WAIT_MS, TimeUnit.MILLISECONDS).execute(() -> {
-            if (!may.isDone()) LOG.warn("The listener {} stays closed until {} has started", listener, plugin);
+            if (!may.isDone()) LOG.warn("The listener {} serves nobody until {} has started", listener, plugin);
         });
     }
 
@@ -98,7 +97,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
     private final class OfRequest implements Judge {
         private final AskingClient client;
         private final Map<Action, Boolean> known = new ConcurrentHashMap<>();
-        /// A listener whose port the system chooses is open before it may be.
+        /// No connection is accepted before; should a request come all the same, it is denied.
         private final boolean isReady;
 
         OfRequest(AskingClient client) {

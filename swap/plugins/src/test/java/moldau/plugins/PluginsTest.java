@@ -1,17 +1,22 @@
 package moldau.plugins;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import moldau.base.Endpoint;
 import moldau.base.metrics.Reading;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
@@ -210,6 +216,46 @@ class PluginsTest {
             assertEquals(List.of(allows), List.copyOf(admin.describeAcls(AclBindingFilter.ANY).values().get()));
             assertEquals(List.of(allows), List.copyOf(admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get()));
             assertEquals(List.of(), List.copyOf(admin.describeAcls(AclBindingFilter.ANY).values().get()));
+        }
+    }
+
+    /// It is a quorum by itself.
+    private static Server launchController(int id) {
+        var read = NodeSettings.development(settings("controller-" + id, "node.id", "" + id,
+                "process.roles", "controller", "listeners", "CONTROLLER://127.0.0.1:0",
+                "controller.quorum.bootstrap.servers", "127.0.0.1:0",
+                "authorizer.class.name", "acme.teams.Teams$Rules",
+                "principal.builder.class", "acme.teams.Teams$Builder"));
+        NodeSettings alone = ((NodeSettings.Read.Good) read).node();
+        var storage = new NodeStorage(alone);
+        storage.format(first.node().clusterId(), storage.standalone(), List.of(), false);
+        return Server.launch(alone, "");
+    }
+
+    @Test
+    void aControllerServesNobodyBeforeItsAuthorizerIsReady() throws Exception {
+        CompletableFuture<Void> stage = gate("acme.stage.4");
+        try (Server alone = launchController(4); var client = new Socket()) {
+            Endpoint at = alone.node().listeners().getFirst().bound();
+            client.connect(new InetSocketAddress(at.host(), at.port()));
+            // ApiVersions, in its first version and without a client id.
+            client.getOutputStream().write(HexFormat.of().parseHex("0000000a" + "0012" + "0000" + "00000001" + "ffff"));
+            client.setSoTimeout(200);
+            assertThrows(SocketTimeoutException.class, client.getInputStream()::read);
+            assertFalse(alone.node().ready().isDone());
+            stage.complete(null);
+            client.setSoTimeout(60_000);
+            assertEquals(0, client.getInputStream().read());
+            alone.awaitReady();
+        }
+    }
+
+    @Test
+    void anAuthorizerThatCannotStartEndsTheStartOfAController() {
+        gate("acme.stage.5").completeExceptionally(new IOException("no rules today"));
+        try (Server alone = launchController(5)) {
+            String said = assertThrows(SettingsRefused.class, alone::awaitReady).getMessage();
+            assertTrue(said.contains("start failed: java.io.IOException: no rules today"), said);
         }
     }
 
