@@ -121,8 +121,32 @@ final class Durable {
         return flush;
     }
 
+    /// As [Log#close].
+    Flush lastFlush() {
+        long end = log.endOffset();
+        KnownProducers producers = log.knownProducers();
+        boolean told = producers.isInSnapshot() || log.snapshots.has(end) || hasNoProducers();
+        Segment active = log.segments.active();
+        Flush flush = flush();
+        if (flush == null && told && !active.isChanged()) return null;
+        if (flush == null) flush = emptyFlush();
+        flush.closes(active);
+        flush.syncsEpochs = !log.epochs.isFileStart();
+        if (!told) flush.snapshot = ProducerSnapshot.encode(producers.all());
+        if (!told) flush.snapshotPath = log.snapshots.path(end);
+        return flush;
+    }
+
+    /// Nobody with a producer id wrote, and to find that out again takes a look at one small file.
+    private boolean hasNoProducers() {
+        return log.knownProducers().areNone()
+            && log.snapshots.isEmpty()
+            && log.segments.count() == 1
+            && log.tip.written() <= BatchScan.LOOKUP_BYTES;
+    }
+
     /// Of nothing yet.
-    Flush emptyFlush() {
+    private Flush emptyFlush() {
         return new Flush(disk, log.directory(), log.endOffset(), generation);
     }
 

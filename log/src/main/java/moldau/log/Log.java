@@ -374,47 +374,18 @@ public final class Log {
     ///
     /// @return files to be deleted later, or null
     public Removal removeOld(long nowMs) {
-        // A write failed, and the directory is about to be given up.
-        if (!tip.isIdle()) return null;
-        if (settings.tiering().movesOut()) return removeCopied(nowMs);
-        int removed = Retention.removable(this, bench, nowMs);
-        if (removed == segments.count() && !roll(nowMs)) return null;
-        removed = Math.min(removed, segments.count() - 1);
-        if (removed == 0) return null;
-        List<Path> files = retireFirst(removed);
-        startAt(Math.max(startOffset, segments.first().baseOffset));
-        return new Removal(disk, files, settings.fileDeleteDelayMs());
+        return new Retention(this).apply(nowMs);
     }
 
-    /// The records stay readable, so the earliest offset and its epochs stay too.
-    private Removal removeCopied(long nowMs) {
-        if (Retention.isActiveDue(this, bench, nowMs)) roll(nowMs);
-        int removed = Retention.copiedAndDue(this, bench, nowMs);
-        if (removed == 0) return null;
-        List<Path> files = retireFirst(removed);
-        startHereAt(Math.max(startOffset, segments.first().baseOffset));
-        return new Removal(disk, files, settings.fileDeleteDelayMs());
-    }
-
-    private List<Path> retireFirst(int removed) {
-        List<Path> files = new ArrayList<>(4 * removed);
-        for (int i = 0; i < removed; i++) {
-            segments.get(i).retire(bench, files);
-            snapshots.retire(disk, segments.get(i).baseOffset, files);
-        }
-        segments.removeFirst(removed);
-        health.removedBefore(segments.first().baseOffset);
-        durable.directoryChanged();
-        return files;
-    }
-
-    private void startAt(long offset) {
+    /// Records below `offset` are deleted, here and in the tier.
+    void startAt(long offset) {
         tier.deletedBefore = offset;
         epochs.truncateStart(offset);
         startHereAt(Math.max(startOffset, offset));
     }
 
-    private void startHereAt(long offset) {
+    /// Records below `offset` are not on this disk any more.
+    void startHereAt(long offset) {
         startOffset = offset;
         highWatermark = Math.max(highWatermark, offset);
         durable.startAt(segments.first().baseOffset);
@@ -548,25 +519,7 @@ public final class Log {
     public Flush close() {
         assert tip.isIdle();
         closeFiles(bench);
-        long end = tip.endOffset();
-        boolean told = producers.isInSnapshot() || snapshots.has(end) || hasNoProducers();
-        Segment active = segments.active();
-        Flush flush = flush();
-        if (flush == null && told && !active.isChanged()) return null;
-        if (flush == null) flush = durable.emptyFlush();
-        flush.closes(active);
-        flush.syncsEpochs = !epochs.isFileStart();
-        if (!told) flush.snapshot = ProducerSnapshot.encode(producers.all());
-        if (!told) flush.snapshotPath = snapshots.path(end);
-        return flush;
-    }
-
-    /// Nobody with a producer id wrote, and to find that out again takes a look at one small file.
-    private boolean hasNoProducers() {
-        return producers.areNone()
-            && snapshots.isEmpty()
-            && segments.count() == 1
-            && tip.written() <= BatchScan.LOOKUP_BYTES;
+        return durable.lastFlush();
     }
 
     void closeFiles(Workbench bench) {

@@ -1,14 +1,67 @@
 package moldau.log;
 
-/// Which of a log's oldest segments may go: those below the start, older or more than the settings
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Path;
+
+/// Takes a log's oldest segments away: those below the start, older or more than the settings
 /// keep, and wholly below the high watermark (I7).
 final class Retention {
-    private Retention() {}
+    private final Log log;
+    private final Workbench bench;
+    private final Segments segments;
+    private final LogSettings settings;
+
+    Retention(Log log) {
+        this.log = log;
+        this.bench = log.bench();
+        this.segments = log.segments;
+        this.settings = log.settings();
+    }
+
+    /// As [Log#removeOld].
+    Removal apply(long nowMs) {
+        // A write failed, and the directory is about to be given up.
+        if (!log.tip.isIdle()) return null;
+        return settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
+    }
+
+    private Removal removeExpired(long nowMs) {
+        int count = removable(nowMs);
+        if (count == segments.count() && !log.roll(nowMs)) return null;
+        Removal removal = retireFirst(Math.min(count, segments.count() - 1));
+        if (removal != null) log.startAt(firstKept());
+        return removal;
+    }
+
+    /// The records stay readable, so the earliest offset and its epochs stay too.
+    private Removal removeCopied(long nowMs) {
+        if (isActiveDue(nowMs)) log.roll(nowMs);
+        Removal removal = retireFirst(copiedAndDue(nowMs));
+        if (removal != null) log.startHereAt(firstKept());
+        return removal;
+    }
+
+    private long firstKept() {
+        return Math.max(log.startOffset(), segments.first().baseOffset);
+    }
+
+    /// @return null if `count` is 0
+    private Removal retireFirst(int count) {
+        if (count == 0) return null;
+        List<Path> files = new ArrayList<>(4 * count);
+        for (int i = 0; i < count; i++) {
+            segments.get(i).retire(bench, files);
+            log.snapshots.retire(bench.disk, segments.get(i).baseOffset, files);
+        }
+        segments.removeFirst(count);
+        log.health().removedBefore(segments.first().baseOffset);
+        log.durable().directoryChanged();
+        return new Removal(bench.disk, files, settings.fileDeleteDelayMs());
+    }
 
     /// @return how many from the first on; all of them if the active one has to be rolled for it
-    static int removable(Log log, Workbench bench, long nowMs) {
-        Segments segments = log.segments;
-        LogSettings settings = log.settings();
+    private int removable(long nowMs) {
         boolean isSized = settings.deletes() && settings.retentionBytes() >= 0;
         // What goes for another reason makes room, too.
         long excess = isSized ? log.sizeBytes() - settings.retentionBytes() : 0;
@@ -32,9 +85,8 @@ final class Retention {
 
     /// Of a tiered log: how many closed segments, from the first on, are below its start, or are in the tier and
     /// beyond what is kept locally. Nothing else lets one go, however old it is.
-    static int copiedAndDue(Log log, Workbench bench, long nowMs) {
-        Segments segments = log.segments;
-        Tiering tiering = log.settings().tiering();
+    private int copiedAndDue(long nowMs) {
+        Tiering tiering = settings.tiering();
         long bytes = log.sizeBytes();
         int count = 0;
         for (; count < segments.count() - 1; count++) {
@@ -49,10 +101,10 @@ final class Retention {
     }
 
     /// Whether the active segment of a tiered log has to be closed so that it can be copied and go.
-    static boolean isActiveDue(Log log, Workbench bench, long nowMs) {
-        Segment active = log.segments.active();
+    private boolean isActiveDue(long nowMs) {
+        Segment active = segments.active();
         return active.size(bench) > 0 && log.endOffset() <= log.highWatermark()
-                && (log.endOffset() <= log.startOffset() || log.segments.count() == 1
-                        && log.settings().tiering().isBeyondLocal(nowMs - active.newestMs(bench), 0));
+                && (log.endOffset() <= log.startOffset() || segments.count() == 1
+                        && settings.tiering().isBeyondLocal(nowMs - active.newestMs(bench), 0));
     }
 }
