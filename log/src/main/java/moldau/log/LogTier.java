@@ -17,8 +17,6 @@ public final class LogTier {
     long deletedBefore;
     private long copiedEnd;
 
-    /// Where the log began anew from the tier in this life; -1 if it did not.
-    private long begunAt = -1;
 
     LogTier(Log log) {
         this.log = log;
@@ -34,8 +32,9 @@ public final class LogTier {
         return copiedEnd;
     }
 
+    /// A tier that is switched off is being emptied, so nothing counts as copied then.
     public void copiedEnd(long offset) {
-        copiedEnd = offset;
+        copiedEnd = log.settings().tiering().isOn() ? offset : 0;
     }
 
     /// The log was cut, and starts at `start` now. What it gets next may be another history.
@@ -98,11 +97,12 @@ public final class LogTier {
         log.epochs.truncateStart(deletedBefore);
         log.snapshots.write(log.bench().disk, log.endOffset(), known);
         log.knownProducers().are(known);
-        begunAt = log.endOffset();
     }
 
     /// No closed segment brings the snapshot of [#continueFrom] to the platter with it.
     void addUnsynced(Flush flush) {
-        if (begunAt >= log.recoveryPoint()) flush.files.add(log.snapshots.path(begunAt));
+        long base = log.segments.first().baseOffset;
+        boolean counts = log.settings().tiering().isOn() && base >= log.recoveryPoint() && log.snapshots.has(base);
+        if (counts) flush.files.add(log.snapshots.path(base));
     }
 }

@@ -49,10 +49,35 @@ public final class Succession {
         return Epochs.commonEnd(one.epochs, one.endOffset(), other.epochs, other.endOffset());
     }
 
+    /// Drops all that the copy has, and begins it where the original does on its disk.
+    ///
+    /// A marker there may abort a transaction that began in the tier. The copy makes its own index of aborted
+    /// transactions, so it is told which were open.
+    ///
+    /// @return files to be deleted later
+    public static Removal restart(Log copy, Log original, long nowMs) {
+        long start = original.startOffset();
+        Removal removal = copy.truncateFully(start, nowMs);
+        if (original.earliestOffset() < start) {
+            var producers = new Producers();
+            Opening.loadProducers(original, original.bench(), producers, start);
+            copy.tier().continueFrom(original.tier().history(), ProducerSnapshot.encode(producers));
+        }
+        return removal;
+    }
+
+    /// Whether a crash took from the copy what [#restart] told it.
+    public static boolean lacksPast(Log copy, Log original) {
+        long base = copy.segments.first().baseOffset;
+        return original.settings().tiering().isOn() && original.earliestOffset() < base && !copy.snapshots.has(base);
+    }
+
     /// Takes start and high watermark of the original, as far as the copy goes.
     public static void follow(Log copy, Log original) {
         copy.highWatermark(original.highWatermark());
-        copy.raiseStart(Math.min(original.startOffset(), copy.highWatermark()));
+        copy.raiseStart(Math.min(original.earliestOffset(), copy.highWatermark()));
+        long start = Math.min(original.startOffset(), copy.highWatermark());
+        if (start > copy.startOffset()) copy.startHereAt(start);
     }
 
     /// Lets a copy of all there is know what its batches do not tell. The original is not used any more.
@@ -66,7 +91,7 @@ public final class Succession {
         copy.cleanEnd(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);
         if (original.settings().tiering().isOn()) {
-            // The copy began where the original does on this disk, and knows nothing of what is before.
+            // What is deleted in the tier is not for the copy's own retention to say.
             copy.tier().deletedBefore = original.tier().deletedBefore;
             copy.epochs.become(original.epochs);
         }

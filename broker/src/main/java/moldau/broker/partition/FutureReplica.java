@@ -31,8 +31,8 @@ public interface FutureReplica {
     /// The log was cut at `offset`.
     void truncatedTo(long offset);
 
-    /// The log begins anew at `offset`.
-    void truncatedFully(long offset);
+    /// The log was emptied, and begins anew.
+    void truncatedFully();
 
     /// Retention was applied to the log.
     void removeOld(long nowMs);

@@ -337,7 +337,15 @@ public final class Partition {
     /// @return files to be deleted later
     public Removal truncateFully(long offset) {
         Removal removal = log.truncateFully(offset, shard.wallMs());
-        if (move != null) move.truncatedFully(offset);
+        if (move != null) move.truncatedFully();
+        return removal;
+    }
+
+    /// As [#truncateFully], behind what the tier has.
+    public Removal beginAnew(Tier.Beginning beginning) {
+        Removal removal = log.truncateFully(beginning.offset(), shard.wallMs());
+        log.tier().continueFrom(beginning.past().history(), beginning.past().producers());
+        if (move != null) move.truncatedFully();
         return removal;
     }
 

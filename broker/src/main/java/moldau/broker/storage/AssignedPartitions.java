@@ -235,8 +235,7 @@ public final class AssignedPartitions {
 
     /// Drops a log and begins it behind what its tier has.
     public void beginAnew(Partition partition, Tier.Beginning beginning) {
-        later(partition.truncateFully(beginning.offset()));
-        partition.log().tier().continueFrom(beginning.past().history(), beginning.past().producers());
+        later(partition.beginAnew(beginning));
         wasCut(partition);
     }
 

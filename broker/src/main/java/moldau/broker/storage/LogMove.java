@@ -106,6 +106,7 @@ final class LogMove implements FutureReplica {
     void agree() {
         long common = Succession.commonEnd(copy, partition.log());
         if (common < copy.endOffset()) remove(copy.truncateTo(common, partition.shard().wallMs()));
+        if (Succession.lacksPast(copy, partition.log())) restartEmpty();
     }
 
     /// The next piece of the log; null if there is none.
@@ -123,7 +124,13 @@ final class LogMove implements FutureReplica {
     Taken take(ByteBuffer piece) {
         Log log = partition.log();
         long nowMs = partition.shard().wallMs();
-        if (copy.endOffset() < log.startOffset()) restart(piece.getLong(piece.position()), nowMs);
+        long baseOffset = piece.getLong(piece.position());
+        if (copy.endOffset() < log.startOffset() && partition.isRemote(log.startOffset() - 1)) {
+            restartEmpty();
+            // The piece has left the disk while it was read, and with it what was known of its producers.
+            if (baseOffset < log.startOffset()) return Taken.WELL;
+        }
+        if (copy.endOffset() < log.startOffset()) restart(baseOffset, nowMs);
         Appended outcome = copy.appendAsFollower(piece, log.latestEpoch(), nowMs);
         boolean written = copy.write();
         if (!written || outcome == Appended.Refused.DISK_FULL) return Taken.NO_ROOM;
@@ -138,9 +145,9 @@ final class LogMove implements FutureReplica {
         remove(copy.truncateFully(Math.min(baseOffset, partition.log().startOffset()), nowMs));
     }
 
-    /// The log is empty from its start on.
+    /// The copy begins anew at the log's start.
     void restartEmpty() {
-        remove(copy.truncateFully(partition.log().startOffset(), partition.shard().wallMs()));
+        remove(Succession.restart(copy, partition.log(), partition.shard().wallMs()));
     }
 
     /// What was just written to the log, in a twin.
@@ -184,9 +191,9 @@ final class LogMove implements FutureReplica {
     }
 
     @Override
-    public void truncatedFully(long offset) {
+    public void truncatedFully() {
         cut = true;
-        if (copy != null) remove(copy.truncateFully(offset, partition.shard().wallMs()));
+        if (copy != null) restartEmpty();
     }
 
     /// At once: the paths are others when the copy has become the log.

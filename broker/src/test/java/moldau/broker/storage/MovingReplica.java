@@ -30,6 +30,7 @@ import moldau.log.LogName;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
 import moldau.log.Origin;
+import moldau.log.Tiering;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
@@ -63,6 +64,7 @@ abstract class MovingReplica {
     Universe universe = new Universe(11, Weather.CALM);
     SimHost host = universe.host("broker");
     LogSettings.Durability durability = LogSettings.Durability.FSYNC;
+    Tiering tiering = Tiering.OFF;
     long betweenNanos = BETWEEN_NANOS;
     int records = RECORDS;
     Uuid told = id(A);
@@ -188,7 +190,7 @@ abstract class MovingReplica {
     }
 
     private TopicTuning tuning() {
-        LogSettings log = LogSettings.DEFAULT.withSegmentBytes(700)
+        LogSettings log = LogSettings.DEFAULT.withSegmentBytes(700).withTiering(tiering)
                 .withFlush(Long.MAX_VALUE, Long.MAX_VALUE, durability);
         return new TopicTuning(log, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
     }
