@@ -164,6 +164,7 @@ public final class Log {
     /// New settings count from the next append on.
     public void settings(LogSettings settings) {
         this.settings = settings;
+        if (!settings.tiering().isOn()) tier.copiedEnd(0);
     }
 
     /// First offset that may be read here; rises by [#raiseStart] and retention.

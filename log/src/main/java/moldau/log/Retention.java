@@ -65,6 +65,8 @@ final class Retention {
         boolean isSized = settings.deletes() && settings.retentionBytes() >= 0;
         // What goes for another reason makes room, too.
         long excess = isSized ? log.sizeBytes() - settings.retentionBytes() : 0;
+        // Records expire in their order, and those in the tier may have later timestamps than those here.
+        boolean ages = settings.deletes() && settings.retentionMs() >= 0 && log.earliestOffset() >= log.startOffset();
         int count = 0;
         while (count < segments.count()) {
             Segment segment = segments.get(count);
@@ -74,8 +76,7 @@ final class Retention {
             int size = segment.size(bench);
             boolean below = end <= log.startOffset() && !isActive;
             boolean tooMuch = isSized && excess >= size;
-            boolean tooOld = settings.deletes() && settings.retentionMs() >= 0
-                && nowMs - segment.newestMs(bench) > settings.retentionMs();
+            boolean tooOld = ages && nowMs - segment.newestMs(bench) > settings.retentionMs();
             if (!below && !tooMuch && !tooOld) break;
             excess -= size;
             count++;

@@ -3,7 +3,7 @@ package moldau.log;
 /// What a topic's settings say of the remote tier (KIP-405, KIP-950, KIP-1241), with all inheritance resolved.
 ///
 /// @param isOn `remote.storage.enable`
-/// @param copies false under `remote.log.copy.disable`
+/// @param copies false under `remote.log.copy.disable`, and on a broker that has no tier
 /// @param deletesWhenOff `remote.log.delete.on.disable`
 /// @param localMs age at which a copied segment leaves the disk; -1 never
 /// @param localBytes size of the local log above which copied segments leave it; -1 never
@@ -17,6 +17,11 @@ public record Tiering(
     /// Whether segments leave the disk because they were copied, and only then.
     public boolean movesOut() {
         return isOn && copies;
+    }
+
+    /// The same where nothing is copied.
+    public Tiering withoutCopies() {
+        return new Tiering(isOn, false, deletesWhenOff, localMs, localBytes, lagMs, lagBytes);
     }
 
     /// @param bytesBehind of the local log behind the segment

@@ -210,6 +210,37 @@ final class TieredLogTest {
         assertEquals(0, log.startOffset());
     }
 
+    /// Switching it off empties the tier.
+    @Test
+    void whatWasCopiedBeforeTheTierWasSwitchedOffDoesNotCountAsCopied() {
+        fill();
+        var off = TIERED.withTiering(new Tiering(false, true, true, -1, -1, 0, -1));
+        log.tier().copiedEnd(30);
+        log.settings(off);
+        log.settings(TIERED);
+        assertNull(log.removeOld(nowMs));
+
+        log.settings(off);
+        log.tier().copiedEnd(30);
+        log.settings(TIERED);
+        assertNull(log.removeOld(nowMs));
+    }
+
+    @Test
+    void oldTimestampsOnTheDiskDoNotExpireYoungerRecordsInTheTier() {
+        fill();
+        tend();
+        assertTrue(log.startOffset() > 0);
+        log.settings(TIERED.withRetention(1000, -1).withTiering(new Tiering(true, false, false, 1000, -1, 0, -1)));
+
+        assertNull(log.removeOld(nowMs + 2000), "the age of what is in the tier is the leader's to judge");
+        assertEquals(0, log.earliestOffset());
+
+        log.raiseStart(log.startOffset());
+        log.removeOld(nowMs + 2000);
+        assertEquals(30, log.earliestOffset());
+    }
+
     @Test
     void theStartAndTheEpochsOutliveARestartAndAMoveToAnotherDirectory() {
         fill();

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
+import moldau.log.LogSettings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Sorted;
@@ -63,7 +64,12 @@ public final class Configs implements TopicTuning.Source {
 
     private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {
         Settings topic = TopicConfigs.effective(layers, overrides);
-        return new TopicTuning(TopicConfigs.log(topic), rules(topic), topic.get(TopicSettings.MIN_INSYNC_REPLICAS),
+        LogSettings log = TopicConfigs.log(topic);
+        // Without a tier no segment would ever be copied, and so none would expire.
+        if (log.tiering().isOn() && TierStoreSettings.place(layers.effective()) == TierStoreSettings.Place.NOWHERE) {
+            log = log.withTiering(log.tiering().withoutCopies());
+        }
+        return new TopicTuning(log, rules(topic), topic.get(TopicSettings.MIN_INSYNC_REPLICAS),
                 throttled(topic, TopicSettings.LEADER_REPLICATION_THROTTLED_REPLICAS),
                 throttled(topic, TopicSettings.FOLLOWER_REPLICATION_THROTTLED_REPLICAS));
     }

@@ -1,8 +1,9 @@
 package moldau.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.HashMap;
 import java.util.List;
@@ -119,6 +120,23 @@ class ConfigDescriptionsTest {
         assertEquals(golden.get("client metrics cm"), Described.all(
                 ConfigDescriptions.clientMetrics(
                         Map.of("interval.ms", "1000", "metrics", "a.b"), Set.of())));
+    }
+
+    @Test
+    void theSecretsOfABucketAreToldToNobody() {
+        NodeSettings node = Nodes.read(PropertiesText.parse(FILE + """
+                remote.log.storage.system.enable=true
+                rsm.config.storage.s3.bucket.name=events
+                rsm.config.storage.s3.region=eu-central-1
+                rsm.config.storage.aws.access.key.id=geheim1
+                rsm.config.storage.aws.secret.access.key=geheim2
+                rsm.config.storage.aws.sesion.token=geheim3
+                """));
+
+        String told = ConfigDescriptions.broker(ConfigLayers.of(node), Set.of()) + " " + node.warnings();
+
+        assertTrue(told.contains("secret.access.key") && node.warnings().toString().contains("sesion.token"), told);
+        assertFalse(told.contains("geheim"), told);
     }
 
     @Test

@@ -10,6 +10,9 @@ import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.settings.PropertiesText;
 import moldau.log.LogSettings;
+import moldau.state.cluster.ClusterFold;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.record.ConfigRecord;
 import org.junit.jupiter.api.Test;
 
 class NodeSettingsTest {
@@ -39,6 +42,21 @@ class NodeSettingsTest {
                 TopicConfigs.effective(ConfigLayers.of(node), Map.of())).durability());
         assertEquals((short) 1, node.settings()
                 .get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
+    }
+
+    /// Else its segments would wait for a copy for ever.
+    @Test
+    void aBrokerWithoutATierAppliesRetentionToTheDisk() {
+        var fold = new ClusterFold(ClusterImage.EMPTY);
+        fold.apply(new ConfigRecord((byte) 2, "orders", "remote.storage.enable", "true"));
+        ClusterImage image = fold.publish().after();
+        var with = new Configs(Nodes.development(
+                Map.of("remote.log.storage.system.enable", "true", "rsm.config.storage.root", "/tier")));
+        var without = new Configs(Nodes.development(Map.of("remote.log.storage.system.enable", "true")));
+
+        assertTrue(with.of("orders", image).log().tiering().movesOut());
+        assertFalse(without.of("orders", image).log().tiering().movesOut());
+        assertTrue(without.of("orders", image).log().tiering().isOn(), "what a tier has is not given up");
     }
 
     @Test
