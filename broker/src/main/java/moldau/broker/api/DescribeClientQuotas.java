@@ -6,7 +6,7 @@ import moldau.broker.partition.Shards;
 import moldau.state.cluster.Quotas;
 import moldau.wire.message.DescribeClientQuotasRequest;
 
-/// The quotas that are set (KIP-546). They are kept and shown; obeying them is another matter.
+/// The quotas that are set (KIP-546).
 final class DescribeClientQuotas implements Handler {
     private final Shards shards;
 

@@ -4,7 +4,7 @@ import moldau.base.metrics.RecentSum;
 
 /// What those who share one quota have left of it. It fills at their rate, up to a burst; what is used is taken after
 /// the fact, so it may go into debt, and who uses it then waits until that is paid. Shared by loops.
-final class QuotaBucket {
+public final class QuotaBucket {
     private final double burstSeconds;
     private final RecentSum used;
     private final RecentSum throttledMs;
@@ -16,7 +16,7 @@ final class QuotaBucket {
     /// A full one.
     ///
     /// @param burstSeconds so many seconds' worth may be saved up
-    QuotaBucket(double perSecond, double burstSeconds, long nowNanos) {
+    public QuotaBucket(double perSecond, double burstSeconds, long nowNanos) {
         this.perSecond = perSecond;
         this.burstSeconds = burstSeconds;
         this.tokens = burst();
@@ -27,7 +27,7 @@ final class QuotaBucket {
     }
 
     /// Its quota from now on. A debt is paid at the new rate; savings are cut to the new burst.
-    synchronized QuotaBucket limit(double rate, long nowNanos) {
+    public synchronized QuotaBucket limit(double rate, long nowNanos) {
         if (rate == perSecond) return this;
         fill(nowNanos);
         perSecond = rate;
@@ -44,7 +44,7 @@ final class QuotaBucket {
     }
 
     /// @return what is left; less than 0 is a debt
-    synchronized double take(double amount, long nowNanos) {
+    public synchronized double take(double amount, long nowNanos) {
         fill(nowNanos);
         used.add(amount, nowNanos);
         usedNanos = nowNanos;
@@ -64,7 +64,7 @@ final class QuotaBucket {
         return true;
     }
 
-    synchronized double left(long nowNanos) {
+    public synchronized double left(long nowNanos) {
         fill(nowNanos);
         return tokens;
     }

@@ -3,7 +3,9 @@ package moldau.broker.tier;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.LogDir;
 import moldau.base.Random;
@@ -17,7 +19,6 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.config.TieringSettings;
-import moldau.broker.partition.Throttle;
 import moldau.log.tier.ChunkSeal;
 import moldau.log.tier.FolderStore;
 import moldau.log.tier.ObjectStore;
@@ -44,8 +45,8 @@ public final class BrokerTier {
     final Work erasers;
     final Work readers;
     final Work followers;
-    final Throttle copyRate;
-    final Throttle fetchRate;
+    final TierRate copyRate;
+    final TierRate fetchRate;
     final int runBytes;
     final long loopCacheBytes;
 
@@ -81,12 +82,17 @@ public final class BrokerTier {
         this.erasers = threads(world, "delete", TieringSettings.REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE);
         this.readers = threads(world, "read", TieringSettings.REMOTE_LOG_READER_THREADS);
         this.followers = threads(world, "follow", TieringSettings.REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE);
-        this.copyRate = new Throttle(world.clock(),
-                settings.get(TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM),
-                settings.get(TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS));
-        this.fetchRate = new Throttle(world.clock(),
-                settings.get(TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM),
-                settings.get(TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS));
+        this.copyRate = rate(world, TieringSettings.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND,
+                TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM,
+                TieringSettings.REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS);
+        this.fetchRate = rate(world, TieringSettings.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND,
+                TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM,
+                TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
+    }
+
+    private TierRate rate(World world, Setting<Long> perSecond, Setting<Integer> windows, Setting<Integer> seconds) {
+        double burstSeconds = (double) settings.get(windows) * settings.get(seconds);
+        return new TierRate(world.clock(), settings.get(perSecond), burstSeconds);
     }
 
     private Work threads(World world, String purpose, Setting<Integer> count) {
@@ -173,17 +179,17 @@ public final class BrokerTier {
         return id.isReserved() ? newSegmentId() : id;
     }
 
-    /// The partition of an earlier topic whose segments an empty one takes over (`moldau.remote.restore`).
-    ///
-    /// @return null if there is none
-    TieredId forebear(TieredId of) {
+    /// The partitions of earlier topics whose segments an empty one takes over (`moldau.remote.restore`). A topic that
+    /// was restored before lies in several folders.
+    List<TieredId> forebears(TieredId of) {
+        var all = new ArrayList<TieredId>();
         for (String folder : settings.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {
             int hyphen = folder.length() - Uuid.ZERO.toString().length() - 1;
-            if (!folder.substring(0, hyphen).equals(of.topic())) continue;
-            Uuid id = Uuid.parse(folder.substring(hyphen + 1));
-            return id.equals(of.topicId()) ? null : new TieredId(of.topic(), id, of.partition());
+            var named = new TieredId(folder.substring(0, hyphen), Uuid.parse(folder.substring(hyphen + 1)),
+                    of.partition());
+            if (named.topic().equals(of.topic()) && !named.equals(of) && !all.contains(named)) all.add(named);
         }
-        return null;
+        return all;
     }
 
     /// Ends what is under way at the store.

@@ -41,7 +41,9 @@ final class DeletedTopics {
         nextMs = nowMs + all.tier.intervalMs();
         for (TierCatalog catalog : all.topic.led()) {
             for (TieredId each : catalog.partitions()) {
-                if (!isDeleted(each, catalog.segments(each))) continue;
+                // After partitions were added to the catalog's topic, what is said of it would go to another one, and
+                // would be said again for ever.
+                if (!isDeleted(each, catalog.segments(each)) || all.topic.catalog(each) != catalog) continue;
                 isBusy = true;
                 all.steps.delete(catalog.segments(each).stream().limit(TierExpiry.SEGMENTS_MAX).toList(), this::ended);
                 return;

@@ -213,6 +213,11 @@ final class TierLeader {
     private void rewrite(TierCompaction compaction, ArrayDeque<TierCompaction.Group> groups, boolean isWell) {
         BooleanSupplier stands = () -> isCurrent() && partition.log().settings().compacts();
         if (isWell && !groups.isEmpty() && stands.getAsBoolean()) {
+            if (all.tier.copyRate.isExceeded()) {
+                all.shard.loop().at(all.shard.clock().nowNanos() + THROTTLED_MS * 1_000_000,
+                        () -> rewrite(compaction, groups, true));
+                return;
+            }
             TierCompaction.Group next = groups.poll();
             write(next.outline(), SegmentNotes.COMPACTED,
                     new TierSteps.Source(compaction.content(next), stands, this::unreadable),

@@ -43,16 +43,21 @@ final class TierSteps {
 
     /// @param done hears whether the segment is copied and the catalog knows; else what is left is given up later
     void copy(RemoteSegment segment, Source source, Consumer<Boolean> done) {
+        // At once, or all partitions would find the rate unused while this one waits for the catalog.
+        tier.copyRate.record(segment.bytes());
         topic.write(segment.of(), List.of(segment.started()), isSaid -> {
-            if (isSaid) upload(segment, source, done);
-            else done.accept(false);
+            if (isSaid) {
+                upload(segment, source, done);
+            } else {
+                tier.copyRate.takeBack(segment.bytes());
+                done.accept(false);
+            }
         });
     }
 
     private void upload(RemoteSegment segment, Source source, Consumer<Boolean> done) {
         String name = segment.of().topic();
         meters.count(TierMeters.COPIES, name, 1);
-        tier.copyRate.record(segment.bytes());
         tier.copiers.run(null, () -> tier.objects.write(segment, source.content), shard.loop(), failure -> {
             if (failure != null) {
                 meters.count(TierMeters.COPY_ERRORS, name, 1);

@@ -47,12 +47,13 @@ final class TierSurvey {
         for (RemoteSegment each : tiered.catalog().segments(tiered.id)) {
             if (each.state() != RemoteSegment.State.COPYING) known.add(each.id());
         }
-        TieredId forebear = forebear();
+        List<TieredId> forebears = forebears();
         var found = new ArrayList<RemoteSegment>();
         var inherited = new ArrayList<RemoteSegment>();
         all.tier.followers.run(null, () -> {
             found.addAll(all.tier.objects.find(tiered.id, known::contains));
-            if (forebear != null) inherited.addAll(all.tier.objects.find(forebear, known::contains));
+            for (TieredId each : forebears) inherited.addAll(all.tier.objects.find(each, known::contains));
+            inherited.sort(Comparator.comparingLong(RemoteSegment::begunMs));
         }, all.shard.loop(), failure -> {
             if (failure != null) all.steps.warn("look into", tiered.id, failure);
             if (failure != null || tiered.catalog() == null) {
@@ -85,9 +86,9 @@ final class TierSurvey {
     }
 
     /// No topic takes the segments of one that lives.
-    private TieredId forebear() {
-        TieredId named = all.tier.forebear(tiered.id);
-        return named == null || all.shard.image().topic(named.topicId()) != null ? null : named;
+    private List<TieredId> forebears() {
+        return all.tier.forebears(tiered.id).stream().filter(each -> all.shard.image().topic(each.topicId()) == null)
+                .toList();
     }
 
     private void tell(List<RemoteSegment> found, int from, Consumer<Boolean> done) {

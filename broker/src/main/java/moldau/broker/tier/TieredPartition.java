@@ -82,7 +82,7 @@ final class TieredPartition implements Tier {
     public boolean mayLead(int epoch) {
         Log log = partition.log();
         boolean isDoubtful = log.endOffset() == 0 && log.settings().tiering().isOn()
-                && (epoch > 0 || all.tier.forebear(id) != null);
+                && (epoch > 0 || !all.tier.forebears(id).isEmpty());
         boolean isCleared = leader != null && leader.isCurrent() && partition.knownEpoch() == epoch
                 && leader.hasSurveyed();
         isHeldBack = isDoubtful && !isCleared;

@@ -2,6 +2,7 @@ package moldau.trials.tier;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,9 +70,13 @@ class TieredTopicsTest {
 
     /// The folder of a topic in the tier; null while there is none.
     private static String folder(String topic) throws Exception {
+        return folders(topic).stream().findFirst().orElse(null);
+    }
+
+    /// Those of all topics that have had this name.
+    private static List<String> folders(String topic) throws Exception {
         try (var all = Files.list(store)) {
-            return all.map(each -> each.getFileName().toString()).filter(each -> each.startsWith(topic + "-"))
-                    .findFirst().orElse(null);
+            return all.map(each -> each.getFileName().toString()).filter(each -> each.startsWith(topic + "-")).toList();
         }
     }
 
@@ -146,9 +151,8 @@ class TieredTopicsTest {
     @Test
     void aShareGroupIsServedFromTheTier() throws Exception {
         fill("jobs");
-        clients.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(
-                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "by_duration:PT1H"),
-                        AlterConfigOp.OpType.SET)))).all().get();
+        clients.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"),
+                set("share.auto.offset.reset", "by_duration:PT1H"))).all().get();
         var seen = new HashSet<Long>();
         try (var worker = new KafkaShareConsumer<>(Map.of("bootstrap.servers", node.address(), "group.id", "workers"),
                 new StringDeserializer(), new StringDeserializer())) {
@@ -243,14 +247,57 @@ class TieredTopicsTest {
         fill("kept");
         await("all closed segments", () -> clients.offset("kept", OffsetSpec.latestTiered()) >= 7 * SEGMENT - 1);
         clients.alter("kept", "remote.log.copy.disable", "true", "local.retention.bytes", "-2");
+        long end;
         try (var other = node("second", Map.of("moldau.remote.restore", folder("kept")));
                 var its = new TierClients(other.address())) {
             its.create("kept");
-            long end = its.offset("kept", OffsetSpec.latest());
+            end = its.offset("kept", OffsetSpec.latest());
             assertTrue(end >= 7 * SEGMENT, "it goes on at " + end);
             its.write("kept", end, end + 4 * SEGMENT);
             its.awaitLocalStart("kept", end + SEGMENT);
             its.expect("kept", 0, end + 4 * SEGMENT);
         }
+        // Its records lie in two folders by now.
+        try (var other = node("third", Map.of("moldau.remote.restore", String.join(",", folders("kept"))));
+                var its = new TierClients(other.address())) {
+            its.create("kept");
+            long later = its.offset("kept", OffsetSpec.latest());
+            assertTrue(later >= end + SEGMENT, "it goes on at " + later);
+            its.expect("kept", 0, later);
+        }
+    }
+
+    /// At one byte a second the first segment is a debt of hours.
+    @Test
+    void theRateOfCopiesHoldsForAllPartitionsTogether() throws Exception {
+        String rate = "remote.log.manager.copy.max.bytes.per.second";
+        List<String> topics = List.of("slow1", "slow2");
+        try (var other = node("slow", Map.of(rate, "1", "moldau.loops", "1"));
+                var its = new TierClients(other.address())) {
+            var copying = new HashMap<ConfigResource, Collection<AlterConfigOp>>();
+            for (String each : topics) {
+                its.create(each, "remote.log.copy.disable", "true", "local.retention.bytes", "-2");
+                its.write(each, 0, 3 * SEGMENT);
+                copying.put(new ConfigResource(ConfigResource.Type.TOPIC, each),
+                        set("remote.log.copy.disable", "false"));
+            }
+            its.admin.incrementalAlterConfigs(copying).all().get();
+            await("a copy", () -> tiered(its, topics) > 0);
+            assertTrue(tiered(its, topics) <= SEGMENT, "one segment, of one topic");
+
+            its.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
+                    set(rate, "1000000000"))).all().get();
+            await("the others", () -> tiered(its, topics) > 3 * SEGMENT);
+        }
+    }
+
+    private static List<AlterConfigOp> set(String key, String value) {
+        return List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET));
+    }
+
+    private static long tiered(TierClients clients, List<String> topics) throws Exception {
+        long records = 0;
+        for (String each : topics) records += clients.offset(each, OffsetSpec.latestTiered()) + 1;
+        return records;
     }
 }
