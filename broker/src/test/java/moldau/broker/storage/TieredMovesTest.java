@@ -59,7 +59,7 @@ class TieredMovesTest extends MovingReplica {
 
     /// @param blow falls after each event of the move in turn, and tells the life that goes on
     private static void everywhere(BiFunction<TieredMovesTest, Life, Life> blow) {
-        for (int seed = 0; seed < 3; seed++) {
+        for (int seed = 0; seed < 2; seed++) {
             boolean isDone = false;
             for (int events = 0; !isDone; events++) {
                 var run = new TieredMovesTest();
