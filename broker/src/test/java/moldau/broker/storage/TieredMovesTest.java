@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
+import moldau.base.Path;
+import moldau.base.sim.SimDisk;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.log.AbortedTransaction;
@@ -57,6 +59,16 @@ class TieredMovesTest extends MovingReplica {
         log.removeOld(life.shard.wallMs());
     }
 
+    /// Nothing counts on those while the log is still there.
+    private void loseSnapshotsOfTheCopy() {
+        if (!places().equals(List.of("/a LIVE", "/b FUTURE"))) return;
+        SimDisk disk = host.disk(B);
+        for (Path folder : disk.list(Path.ROOT)) {
+            if (!disk.isDirectory(folder)) continue;
+            for (Path each : disk.list(folder)) if (each.name().endsWith(".snapshot")) disk.delete(each);
+        }
+    }
+
     /// @param blow falls after each event of the move in turn, and tells the life that goes on
     private static void everywhere(BiFunction<TieredMovesTest, Life, Life> blow) {
         for (int seed = 0; seed < 2; seed++) {
@@ -92,6 +104,7 @@ class TieredMovesTest extends MovingReplica {
     void itStaysAbortedWhenThePowerGoesAtAnyMoment() {
         everywhere((run, _) -> {
             run.host.cutPower();
+            run.loseSnapshotsOfTheCopy();
             Life again = run.new Life(1);
             again.awaitOpen();
             return again;
