@@ -371,7 +371,7 @@ public final class Consumer implements AutoCloseable {
         fetching.reading(partition).seek(offset);
     }
 
-    /// As above, of a leader not older than the epoch with it, if there is one.
+    /// As above. With an epoch, a leader that is not older is asked first whether its log was cut before the offset.
     public void seek(TopicPartition partition, OffsetAndMetadata next) {
         fetching.reading(partition).seek(next.offset(), next.leaderEpoch().orElse(ReadPosition.NO_EPOCH));
     }
@@ -391,7 +391,7 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// Offset of the record that [#poll] returns next, or of the gap before it. Blocks while a
-    /// position is looked up.
+    /// position is looked up, or one that came with an epoch is checked.
     public long position(TopicPartition partition) {
         return position(partition, Duration.ofMillis(links.timeoutMs()));
     }
@@ -399,11 +399,11 @@ public final class Consumer implements AutoCloseable {
     /// As above, for at most so long.
     public long position(TopicPartition partition, Duration timeout) {
         ReadPosition reading = fetching.reading(partition);
-        if (reading.hasPosition()) return reading.position();
+        if (reading.isSure()) return reading.position();
         long deadlineMs = links.nowMs() + timeout.toMillis();
         while (true) {
             inbox.runAnswers();
-            if (reading.hasPosition()) return reading.position();
+            if (reading.isSure()) return reading.position();
             beforeWait.run();
             fetching.beginTheRest();
             committedOffsets.ask();

@@ -168,7 +168,7 @@ public final class FetchedBatches<R> {
         return record;
     }
 
-    /// Of the batch that the last record was in.
+    /// Of the batch that the position has last moved in, be it one that was left out.
     int leaderEpoch() {
         return leaderEpoch;
     }
@@ -202,8 +202,8 @@ public final class FetchedBatches<R> {
             throw new Refused(Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT, partition.toString(),
                     "batch at offset " + batch.baseOffset() + " has format " + batch.magic());
         }
-        if (isLeftOut(batch, records)) return;
         leaderEpoch = batch.leaderEpoch();
+        if (isLeftOut(batch, records)) return;
         read(batch, startOffset, records);
     }
 

@@ -15,6 +15,7 @@ public final class ReadPosition {
     static final int NOBODY = -1;
     /// One is handed out while the next is fetched.
     private static final int CHUNKS_MAX = 2;
+    private static final int UNCHECKED = Integer.MIN_VALUE;
 
     public final TopicPartition partition;
     /// Timestamp, or -1 latest or -2 earliest: what to begin at; null once there is a position.
@@ -32,13 +33,23 @@ public final class ReadPosition {
     /// Where the log ended and began when it was last fetched from.
     public long endOffset = NOWHERE;
     long startOffset = NOWHERE;
-    /// Of the last record before the position; [#NO_EPOCH] if it is not known.
+    /// Of what lies last before the position, a record or a marker; [#NO_EPOCH] if it is not known.
     int leaderEpoch = NO_EPOCH;
-    /// Whether that came with the group's committed offset, and nobody has been told yet.
-    boolean isEpochNews;
+    /// What a leader is being asked about the position; null if nothing.
+    TruncationCheck.Doubt doubt;
     /// How often in a row what came was damaged.
     int damagedTimes;
     private long position = NOWHERE;
+    /// The epoch that a leader told with a position that was looked up. It is checked but, as in Kafka, not committed.
+    private int foundEpoch = NO_EPOCH;
+    /// The epoch of the leader whose log is known to have all before the position. Only its records are taken.
+    private int checkedEpoch = UNCHECKED;
+    /// The newest epoch whose leader was believed. No older one is asked again, whatever a broker says of it.
+    private int leastEpoch = NO_EPOCH;
+    /// Whether the position came with an epoch from the program or the group, and no leader has confirmed it.
+    private boolean isHearsay;
+    /// Of the topic that the epochs are of; null until one is heard of.
+    private Uuid topicId;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
     private long bytesRead;
@@ -49,6 +60,11 @@ public final class ReadPosition {
 
     public boolean hasPosition() {
         return position != NOWHERE;
+    }
+
+    /// Whether there is a position that the program may be told.
+    public boolean isSure() {
+        return hasPosition() && !isHearsay;
     }
 
     /// Whether nobody has said yet where to begin.
@@ -73,10 +89,26 @@ public final class ReadPosition {
     /// @param committedEpoch of the record before, as the group has it
     public void seek(long offset, int committedEpoch) {
         assert offset >= 0 : offset;
-        position = offset;
+        moveTo(offset);
         damagedTimes = 0;
-        leaderEpoch = committedEpoch;
-        isEpochNews = committedEpoch != NO_EPOCH;
+        leaderEpoch = Math.max(committedEpoch, NO_EPOCH);
+        isHearsay = leaderEpoch != NO_EPOCH;
+        if (isHearsay) checkedEpoch = UNCHECKED;
+    }
+
+    /// Takes what the leader of `currentEpoch` has looked up.
+    void found(long offset, int epoch, int currentEpoch) {
+        seek(offset);
+        foundEpoch = epoch;
+        checked(currentEpoch);
+    }
+
+    private void moveTo(long offset) {
+        position = offset;
+        leaderEpoch = NO_EPOCH;
+        foundEpoch = NO_EPOCH;
+        isHearsay = false;
+        doubt = null;
         beginAt = null;
         wantsCommitted = false;
         chunks.clear();
@@ -84,18 +116,59 @@ public final class ReadPosition {
 
     /// Looks for a position by time or end.
     public void begin(long timestamp) {
-        position = NOWHERE;
+        moveTo(NOWHERE);
         beginAt = timestamp;
-        wantsCommitted = false;
-        chunks.clear();
     }
 
     /// Looks for the committed offset.
     public void resume() {
-        position = NOWHERE;
-        beginAt = null;
+        moveTo(NOWHERE);
         wantsCommitted = true;
+    }
+
+    /// Notes which topic has the partition's name. One that was made anew counts its epochs anew.
+    ///
+    /// @return the oldest epoch whose leader may be asked
+    int leastEpochIn(Uuid id) {
+        if (topicId != null && !topicId.equals(id)) {
+            leaderEpoch = NO_EPOCH;
+            foundEpoch = NO_EPOCH;
+            leastEpoch = NO_EPOCH;
+            checkedEpoch = UNCHECKED;
+            doubt = null;
+        }
+        topicId = id;
+        return isHearsay ? Math.max(leastEpoch, leaderEpoch) : leastEpoch;
+    }
+
+    /// Notes who leads. What came from another leader and was not handed out is dropped, for this one may lack it.
+    ///
+    /// @return whether that leader has to be asked about the position before it is fetched from
+    boolean isInDoubtUnder(int currentEpoch) {
+        if (currentEpoch == checkedEpoch) return false;
         chunks.clear();
+        checkedEpoch = UNCHECKED;
+        if (currentEpoch != NO_EPOCH && epochToCheck() != NO_EPOCH) return true;
+        checked(currentEpoch);
+        return false;
+    }
+
+    int epochToCheck() {
+        return leaderEpoch != NO_EPOCH ? leaderEpoch : foundEpoch;
+    }
+
+    /// The leader of that epoch has all before the position, as far as can be known.
+    void checked(int currentEpoch) {
+        checkedEpoch = currentEpoch;
+        // Without ids an older epoch may be that of a topic made anew.
+        leastEpoch = topicId == null || topicId.isZero() ? NO_EPOCH : Math.max(leastEpoch, currentEpoch);
+        isHearsay = false;
+        doubt = null;
+    }
+
+    /// Whether the answer to that goes on where the reading is, in the log that it is in.
+    boolean awaits(WantedOffset asked) {
+        return asked.offset() == fetchOffset() && asked.leaderEpoch() == checkedEpoch;
     }
 
     boolean wantsMore(long nowMs) {
@@ -107,9 +180,9 @@ public final class ReadPosition {
     }
 
     /// What to ask for next. A topic made anew is another topic.
-    WantedOffset wanted(Uuid topicId, int leaderEpoch) {
+    WantedOffset wanted() {
         if (wanted == null || !wanted.topicId().equals(topicId)) wanted = new WantedOffset(partition, topicId);
-        wanted.next(fetchOffset(), leaderEpoch);
+        wanted.next(fetchOffset(), checkedEpoch);
         return wanted;
     }
 
@@ -146,9 +219,10 @@ public final class ReadPosition {
             Object next = first.next(records);
             assert first.position() >= position : partition + " would go back from " + position;
             position = first.position();
+            leaderEpoch = first.leaderEpoch();
+            foundEpoch = NO_EPOCH;
             if (next != null) {
                 bytesRead += first.takeBytesOpened();
-                leaderEpoch = first.leaderEpoch();
                 damagedTimes = 0;
                 return next;
             }

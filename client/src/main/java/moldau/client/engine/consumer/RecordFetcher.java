@@ -60,6 +60,7 @@ public final class RecordFetcher {
     private final byte isolation;
     private final long backoffMs;
     private final String reset;
+    private final TruncationCheck truncation;
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
     private final Map<Integer, FetchSession<WantedOffset>> sessions = new HashMap<>();
     private final Set<Integer> underWay = new HashSet<>();
@@ -82,6 +83,7 @@ public final class RecordFetcher {
                 ? COMMITTED : 0;
         this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
+        this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
     }
 
     public byte isolation() {
@@ -133,6 +135,10 @@ public final class RecordFetcher {
         return readings.values();
     }
 
+    boolean reads(ReadPosition reading) {
+        return readings.get(reading.partition) == reading;
+    }
+
     public ReadPosition reading(TopicPartition partition) {
         ReadPosition reading = readings.get(partition);
         if (reading != null) return reading;
@@ -141,8 +147,10 @@ public final class RecordFetcher {
 
     /// Has all partitions for which nobody has said where to begin do so where `auto.offset.reset` says.
     ///
-    /// @throws Refused if it says nowhere; its cause is what programs written for Kafka expect
+    /// @throws Refused if it says nowhere, also of a log that was cut; its cause is what programs written for Kafka
+    ///     expect
     public void beginTheRest() {
+        truncation.tell();
         List<TopicPartition> lacking = null;
         for (ReadPosition each : readings.values()) {
             if (!each.isNowhere() || beginByPolicy(each)) continue;
@@ -157,7 +165,7 @@ public final class RecordFetcher {
     }
 
     /// @return false if `auto.offset.reset` is none
-    private boolean beginByPolicy(ReadPosition reading) {
+    boolean beginByPolicy(ReadPosition reading) {
         switch (reset) {
             case "earliest" -> reading.begin(Admin.EARLIEST);
             case "latest" -> reading.begin(Admin.LATEST);
@@ -172,7 +180,7 @@ public final class RecordFetcher {
         return true;
     }
 
-    private static Refused noPosition(TopicPartition partition, String why, InvalidOffsetException cause) {
+    static Refused noPosition(TopicPartition partition, String why, InvalidOffsetException cause) {
         var refused = new Refused(Errors.OFFSET_OUT_OF_RANGE, partition.toString(),
                 why + ", and auto.offset.reset is none");
         refused.initCause(cause);
@@ -262,27 +270,34 @@ public final class RecordFetcher {
     public void ask() {
         long nowMs = links.nowMs();
         var fetches = new LinkedHashMap<Integer, List<WantedOffset>>();
-        var lookUps = new LinkedHashMap<Integer, List<ReadPosition>>();
+        var lookUps = new LinkedHashMap<Integer, List<LookUp>>();
+        var doubts = new LinkedHashMap<Integer, List<TruncationCheck.Doubt>>();
         var unknown = new ArrayList<String>();
         for (ReadPosition each : readings.values()) {
-            if (nowMs < each.notBeforeMs) continue;
+            if (nowMs < each.notBeforeMs || each.doubt != null) continue;
             boolean lookUp = !each.hasPosition() && each.beginAt != null && !each.asking;
-            if (!lookUp && !each.wantsMore(nowMs)) continue;
+            boolean isHearsay = each.hasPosition() && !each.isSure();
+            if (!lookUp && !isHearsay && !each.wantsMore(nowMs)) continue;
             Leaders.Topic topic = topic(each);
             int leader = topic == null ? Leaders.NOBODY : topic.leader(each.partition.partition());
             if (leader == Leaders.NOBODY || leaders.endpoint(leader) == null) {
                 if (!unknown.contains(each.partition.topic())) unknown.add(each.partition.topic());
-            } else if (lookUp) {
-                lookUps.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each);
-            } else {
+                continue;
+            }
+            int epoch = topic.epochs()[each.partition.partition()];
+            if (lookUp) {
+                lookUps.computeIfAbsent(leader, _ -> new ArrayList<>()).add(new LookUp(each, each.beginAt, epoch));
+            } else if (each.isInDoubtUnder(epoch)) {
+                doubts.computeIfAbsent(leader, _ -> new ArrayList<>()).add(new TruncationCheck.Doubt(each, epoch));
+            } else if (!each.paused) {
                 int from = isNearKnown(each, nowMs) ? each.near : leader;
                 if (underWay.contains(from)) continue;
-                fetches.computeIfAbsent(from, _ -> new ArrayList<>()).add(
-                        each.wanted(topic.id(), topic.epochs()[each.partition.partition()]));
+                fetches.computeIfAbsent(from, _ -> new ArrayList<>()).add(each.wanted());
             }
         }
         if (!unknown.isEmpty()) askPicture(unknown);
         lookUps.forEach(this::lookUp);
+        doubts.forEach(truncation::ask);
         fetches.forEach(this::fetch);
     }
 
@@ -294,17 +309,20 @@ public final class RecordFetcher {
         return reading.near != ReadPosition.NOBODY;
     }
 
-    /// @return null if nothing is known of it
+    /// @return null if nothing is known of it, or only what is older than the reading knows
     private Leaders.Topic topic(ReadPosition reading) {
         String name = reading.partition.topic();
-        if (reading.isEpochNews && leaders.topic(name) != null) {
-            leaders.seen(reading.partition, reading.leaderEpoch);
-            reading.isEpochNews = false;
-        }
-        return leaders.topic(name);
+        int index = reading.partition.partition();
+        Leaders.Topic topic = leaders.topic(name);
+        if (topic == null || topic.leader(index) == Leaders.NOBODY) return topic;
+        int least = reading.leastEpochIn(topic.id());
+        int epoch = topic.epochs()[index];
+        if (epoch == ReadPosition.NO_EPOCH || epoch >= least) return topic;
+        leaders.seen(reading.partition, least);
+        return null;
     }
 
-    private void askPicture(List<String> topics) {
+    void askPicture(List<String> topics) {
         if (pictureAsked || links.nowMs() < pictureNotBeforeMs) return;
         pictureAsked = true;
         leaders.refresh(topics).whenComplete((_, failure) -> inbox.add(() -> {
@@ -386,7 +404,7 @@ public final class RecordFetcher {
         observer.fetched(tookMs, answer.throttleTimeMs(), bytes, count);
     }
 
-    private static RuntimeException unexpected(Throwable failure) {
+    static RuntimeException unexpected(Throwable failure) {
         return failure instanceof RuntimeException e ? e : new IllegalStateException(failure);
     }
 
@@ -401,13 +419,13 @@ public final class RecordFetcher {
     }
 
     /// What failed is tried again later, and with the leader.
-    private void holdBack(ReadPosition reading, String why) {
+    void holdBack(ReadPosition reading, String why) {
         troubles.put(reading.partition, why);
         reading.near = ReadPosition.NOBODY;
         reading.notBeforeMs = links.nowMs() + links.patience().retry().ms(++reading.failures, links.random());
     }
 
-    private void recovered(ReadPosition reading) {
+    void recovered(ReadPosition reading) {
         reading.failures = 0;
         troubles.remove(reading.partition);
     }
@@ -416,7 +434,7 @@ public final class RecordFetcher {
     private FetchedBatches<?> arrived(WantedOffset wanted, FetchResponse.Partition row) {
         ReadPosition reading = readings.get(wanted.of);
         // Moved meanwhile: what came belongs elsewhere.
-        if (reading == null || reading.fetchOffset() != wanted.offset()) return null;
+        if (reading == null || !reading.awaits(wanted)) return null;
         short error = row.errorCode();
         if (error == Errors.NONE) {
             recovered(reading);
@@ -459,24 +477,25 @@ public final class RecordFetcher {
         return null;
     }
 
-    private void lookUp(int broker, List<ReadPosition> missing) {
+    /// Where a reading is to begin, asked of the leader of that epoch.
+    private record LookUp(ReadPosition reading, Long beginAt, int currentEpoch) {}
+
+    private void lookUp(int broker, List<LookUp> missing) {
         var rows = new ArrayList<ListOffsetsRequest.Topic>();
-        var wanted = new HashMap<TopicPartition, Long>();
-        for (ReadPosition each : missing) {
-            each.asking = true;
-            wanted.put(each.partition, each.beginAt);
-            rows.add(new ListOffsetsRequest.Topic(each.partition.topic(), List.of(
-                    new ListOffsetsRequest.Partition(each.partition.partition(), -1, each.beginAt))));
+        for (LookUp each : missing) {
+            each.reading.asking = true;
+            TopicPartition partition = each.reading.partition;
+            rows.add(new ListOffsetsRequest.Topic(partition.topic(), List.of(
+                    new ListOffsetsRequest.Partition(partition.partition(), each.currentEpoch, each.beginAt))));
         }
         Endpoint at = leaders.endpoint(broker);
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(isolation)
                 .withTopics(rows).withTimeoutMs((int) links.timeoutMs());
         links.ask(at, request).whenComplete((answer, failure) ->
-                inbox.add(() -> lookedUp(missing, wanted, answer, failure)));
+                inbox.add(() -> lookedUp(missing, answer, failure)));
     }
 
-    private void lookedUp(List<ReadPosition> missing, Map<TopicPartition, Long> wanted, Response answer,
-            Throwable failure) {
+    private void lookedUp(List<LookUp> missing, Response answer, Throwable failure) {
         var found = new HashMap<TopicPartition, ListOffsetsResponse.Partition>();
         if (failure == null) {
             for (var topic : ((ListOffsetsResponse) answer).topics()) {
@@ -486,16 +505,16 @@ public final class RecordFetcher {
             }
         }
         var again = new ArrayList<String>();
-        for (ReadPosition each : missing) each.asking = false;
+        for (LookUp each : missing) each.reading.asking = false;
         if (failure instanceof Refused refused) throw refused;
-        for (ReadPosition each : missing) {
-            Long beginAt = wanted.get(each.partition);
-            if (!beginAt.equals(each.beginAt)) continue;
+        for (LookUp asked : missing) {
+            ReadPosition each = asked.reading;
+            if (!asked.beginAt.equals(each.beginAt)) continue;
             var row = found.get(each.partition);
             if (row != null && row.errorCode() == Errors.NONE) {
                 recovered(each);
                 // Nothing as late as the time asked for: what comes next is.
-                if (row.offset() >= 0) each.seek(row.offset());
+                if (row.offset() >= 0) each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
                 else each.begin(Admin.LATEST);
             } else if (row == null || Errors.retriable(row.errorCode())
                     || row.errorCode() == Errors.FENCED_LEADER_EPOCH) {

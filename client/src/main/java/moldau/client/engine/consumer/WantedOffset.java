@@ -33,6 +33,11 @@ final class WantedOffset extends FetchSession.Member {
         return offset;
     }
 
+    /// The epoch of the leader that was asked.
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
     @Override
     protected boolean note(int bytesMax) {
         boolean isSame = offset == nextOffset && leaderEpoch == nextEpoch && bytes == bytesMax;
