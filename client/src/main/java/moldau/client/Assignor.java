@@ -33,6 +33,13 @@ public interface Assignor {
     /// @param counts partitions by topic, of all that members asked for and that are there
     Plan assign(List<Member> members, Map<String, Integer> counts);
 
+    /// As above, for one who prefers members that are near a replica (KIP-881).
+    ///
+    /// @param racks in which each partition has replicas; empty if no member names its own
+    default Plan assign(List<Member> members, Map<String, Integer> counts, Map<TopicPartition, Set<String>> racks) {
+        return assign(members, counts);
+    }
+
     /// What this member was given: before it gives up what it is not to read any more, and reads what is
     /// new.
     default void assigned(Share share) {}
@@ -42,7 +49,8 @@ public interface Assignor {
         assigned(share);
     }
 
-    /// Consecutive partitions of each topic for each member in order; the first ones get one more.
+    /// Consecutive partitions of each topic for each member in order; the first ones get one more. With racks,
+    /// members choose among those that are near first.
     static Assignor range() {
         return PlainAssignors.RANGE;
     }
@@ -72,8 +80,19 @@ public interface Assignor {
     /// @param owned what it reads now, if it is cooperative
     /// @param generation in which it was given that; -1 if it does not say
     /// @param userData null for none
+    /// @param rack its `client.rack`; null for none
     record Member(String memberId, String instanceId, List<String> topics, List<TopicPartition> owned,
-            int generation, byte[] userData) implements Comparable<Member> {
+            int generation, byte[] userData, String rack) implements Comparable<Member> {
+        public Member {
+            if (rack != null && rack.isEmpty()) rack = null;
+        }
+
+        /// One that names no rack.
+        public Member(String memberId, String instanceId, List<String> topics, List<TopicPartition> owned,
+                int generation, byte[] userData) {
+            this(memberId, instanceId, topics, owned, generation, userData, null);
+        }
+
         /// Static members first, by the name that stays; dynamic ones by theirs.
         @Override
         public int compareTo(Member other) {

@@ -3,6 +3,7 @@ package moldau.client.consumer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
+import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.config.ConfigException;
 
@@ -80,18 +82,38 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
             Map<String, List<PartitionInfo>> partitionsPerTopic, Map<String, Subscription> subscriptions) {
         var counts = new TreeMap<String, Integer>();
         partitionsPerTopic.forEach((topic, partitions) -> counts.put(topic, partitions.size()));
-        return assign(counts, subscriptions);
+        if (subscriptions.values().stream().allMatch(each -> each.rackId().isEmpty())) {
+            // A program's class may have its own way of this.
+            return assign(counts, subscriptions);
+        }
+        var racks = new HashMap<TopicPartition, Set<String>>();
+        partitionsPerTopic.forEach((topic, partitions) -> {
+            for (PartitionInfo each : partitions) racks.put(new TopicPartition(topic, each.partition()), racks(each));
+        });
+        return assign(counts, subscriptions, racks);
+    }
+
+    private static Set<String> racks(PartitionInfo partition) {
+        var racks = new HashSet<String>();
+        if (partition.replicas() == null) return racks;
+        for (Node each : partition.replicas()) if (each != null && each.hasRack()) racks.add(each.rack());
+        return racks;
     }
 
     /// As above, knowing only how many partitions each topic has.
     public Map<String, List<TopicPartition>> assign(
             Map<String, Integer> partitionsPerTopic, Map<String, Subscription> subscriptions) {
+        return assign(partitionsPerTopic, subscriptions, Map.of());
+    }
+
+    private Map<String, List<TopicPartition>> assign(Map<String, Integer> counts,
+            Map<String, Subscription> subscriptions, Map<TopicPartition, Set<String>> racks) {
         var members = new ArrayList<Assignor.Member>();
         subscriptions.forEach((id, each) -> members.add(new Assignor.Member(id, each.groupInstanceId().orElse(null),
                 each.topics(), each.ownedPartitions(), each.generationId().orElse(-1),
-                Programs.bytes(each.userData()))));
+                Programs.bytes(each.userData()), each.rackId().orElse(null))));
         var shares = new HashMap<String, List<TopicPartition>>();
-        assignor.assign(members, partitionsPerTopic).shares().forEach((id, its) -> shares.put(id, its.partitions()));
+        assignor.assign(members, counts, racks).shares().forEach((id, its) -> shares.put(id, its.partitions()));
         return shares;
     }
 }

@@ -67,7 +67,7 @@ final class Programs implements Assignor {
         for (Member each : members) {
             var subscription = new ConsumerPartitionAssignor.Subscription(each.topics(),
                     each.userData() == null ? null : ByteBuffer.wrap(each.userData()), each.owned(), each.generation(),
-                    Optional.empty());
+                    Optional.ofNullable(each.rack()));
             subscription.setGroupInstanceId(Optional.ofNullable(each.instanceId()));
             subscriptions.put(each.memberId(), subscription);
         }

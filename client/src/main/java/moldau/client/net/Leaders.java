@@ -34,7 +34,13 @@ public final class Leaders {
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
     /// @param leaders by partition; [#NOBODY] where there is none
     /// @param epochs of the leaders, by partition
-    public record Topic(String name, Uuid id, short error, int[] leaders, int[] epochs) {
+    /// @param replicas the brokers that hold each partition
+    public record Topic(String name, Uuid id, short error, int[] leaders, int[] epochs, List<List<Integer>> replicas) {
+        /// One of whose replicas nothing is known.
+        public Topic(String name, Uuid id, short error, int[] leaders, int[] epochs) {
+            this(name, id, error, leaders, epochs, Collections.nCopies(leaders.length, List.of()));
+        }
+
         public int partitions() {
             return leaders.length;
         }

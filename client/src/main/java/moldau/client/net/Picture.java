@@ -1,7 +1,10 @@
 package moldau.client.net;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.client.TopicPartition;
@@ -77,7 +80,8 @@ record Picture(
         leaders[index] = Leaders.NOBODY;
         epochs[index] = epoch;
         var all = new HashMap<>(topics);
-        all.put(known.name(), new Leaders.Topic(known.name(), known.id(), known.error(), leaders, epochs));
+        all.put(known.name(),
+                new Leaders.Topic(known.name(), known.id(), known.error(), leaders, epochs, known.replicas()));
         return new Picture(brokers, all, names);
     }
 
@@ -88,6 +92,7 @@ record Picture(
         count = Math.min(count, heard.partitions().size());
         int[] leaders = new int[count];
         int[] epochs = new int[count];
+        var replicas = new ArrayList<List<Integer>>(Collections.nCopies(count, List.of()));
         Arrays.fill(leaders, Leaders.NOBODY);
         Arrays.fill(epochs, NO_EPOCH);
         for (var each : heard.partitions()) {
@@ -95,8 +100,9 @@ record Picture(
             if (index < 0 || index >= count) continue;
             leaders[index] = each.leaderId();
             epochs[index] = each.leaderEpoch();
+            replicas.set(index, each.replicaNodes());
         }
-        return new Leaders.Topic(heard.name(), heard.topicId(), heard.errorCode(), leaders, epochs);
+        return new Leaders.Topic(heard.name(), heard.topicId(), heard.errorCode(), leaders, epochs, replicas);
     }
 
     /// Puts what is known of partitions with a newer epoch over what was heard. A topic made anew
@@ -107,6 +113,7 @@ record Picture(
             if (heard.epochs()[i] == NO_EPOCH || heard.epochs()[i] >= known.epochs()[i]) continue;
             heard.leaders()[i] = known.leaders()[i];
             heard.epochs()[i] = known.epochs()[i];
+            heard.replicas().set(i, known.replicas().get(i));
         }
     }
 }

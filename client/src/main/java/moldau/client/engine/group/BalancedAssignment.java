@@ -1,6 +1,7 @@
 package moldau.client.engine.group;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,13 @@ final class BalancedAssignment {
     private final Map<TopicPartition, String> free = new TreeMap<>();
     private final Map<String, Set<String>> topics = new HashMap<>();
     private final Map<String, LinkedHashSet<TopicPartition>> held = new HashMap<>();
+    /// Who had what was kept.
+    private final Map<TopicPartition, String> owners = new HashMap<>();
+    /// Empty if they make no difference.
+    private final ReplicaRacks racks;
 
     /// @param members in the order in which they come first
-    BalancedAssignment(List<Assignor.Member> members, Map<String, Integer> counts) {
+    BalancedAssignment(List<Assignor.Member> members, Map<String, Integer> counts, ReplicaRacks racks) {
         this.members = members;
         for (Assignor.Member each : members) {
             topics.put(each.memberId(), Set.copyOf(each.topics()));
@@ -26,6 +31,7 @@ final class BalancedAssignment {
         counts.forEach((topic, count) -> {
             for (int i = 0; i < count; i++) free.put(new TopicPartition(topic, i), topic);
         });
+        this.racks = racks.matter(free.keySet(), members) ? racks : new ReplicaRacks(Map.of());
     }
 
     Set<TopicPartition> of(Assignor.Member member) {
@@ -38,6 +44,7 @@ final class BalancedAssignment {
         if (!isWanted) return;
         free.remove(partition);
         held.get(member).add(partition);
+        owners.put(partition, member);
     }
 
     private boolean mayHave(String member, TopicPartition partition) {
@@ -53,13 +60,17 @@ final class BalancedAssignment {
         free.clear();
     }
 
-    /// @return null if nobody wants it
+    /// @return of several the first that is near it; null if nobody wants it
     private String poorest(TopicPartition partition) {
         String poorest = null;
+        boolean isNear = false;
         for (Assignor.Member each : members) {
             String id = each.memberId();
             if (!mayHave(id, partition)) continue;
-            if (poorest == null || held.get(id).size() < held.get(poorest).size()) poorest = id;
+            int more = poorest == null ? -1 : held.get(id).size() - held.get(poorest).size();
+            if (more > 0 || more == 0 && (isNear || !racks.isNear(partition, each))) continue;
+            poorest = id;
+            isNear = racks.isNear(partition, each);
         }
         return poorest;
     }
@@ -83,5 +94,65 @@ final class BalancedAssignment {
             moved = true;
         }
         return moved;
+    }
+
+    /// Moves partitions to members that are near them, as far as the balance stays. Each step leaves that sum of
+    /// squares as it is and fewer partitions far away, so it ends.
+    void bringNear() {
+        if (racks.byPartition().isEmpty()) return;
+        // What is on the move anyway goes first: it costs nobody a partition.
+        while (bringNear(false) || bringNear(true)) even();
+    }
+
+    private boolean bringNear(boolean takesAway) {
+        boolean moved = false;
+        for (Assignor.Member from : members) {
+            // Partitions of one topic in the same racks fare alike, and a search that fails is a long one.
+            var hopeless = new HashSet<List<Object>>();
+            for (TopicPartition each : List.copyOf(of(from))) {
+                if (racks.isNear(each, from) || !takesAway && isKept(each, from)) continue;
+                List<Object> kind = List.of(each.topic(), racks.of(each));
+                if (hopeless.contains(kind)) continue;
+                if (handOver(each, from, takesAway)) moved = true;
+                else hopeless.add(kind);
+            }
+        }
+        return moved;
+    }
+
+    private boolean isKept(TopicPartition partition, Assignor.Member member) {
+        return member.memberId().equals(owners.get(partition));
+    }
+
+    /// Gives a partition to a member near it that has one less, or that gives one in return.
+    private boolean handOver(TopicPartition partition, Assignor.Member from, boolean takesAway) {
+        for (Assignor.Member to : members) {
+            if (!racks.isNear(partition, to) || !mayHave(to.memberId(), partition)) continue;
+            if (of(to).size() + 1 != of(from).size()) {
+                TopicPartition back = inReturn(to, from, takesAway);
+                if (back == null) continue;
+                of(to).remove(back);
+                of(from).add(back);
+            }
+            of(from).remove(partition);
+            of(to).add(partition);
+            return true;
+        }
+        return false;
+    }
+
+    /// @return one that is no farther from the taker than from the giver, nearer if there is such; null if none is
+    private TopicPartition inReturn(Assignor.Member giver, Assignor.Member taker, boolean takesAway) {
+        TopicPartition found = null;
+        int best = -1;
+        for (TopicPartition each : of(giver)) {
+            if (!mayHave(taker.memberId(), each) || !takesAway && isKept(each, giver)) continue;
+            int gain = Boolean.compare(racks.isNear(each, taker), racks.isNear(each, giver));
+            int worth = 2 * gain + (isKept(each, giver) ? 0 : 1);
+            if (gain < 0 || worth <= best) continue;
+            found = each;
+            best = worth;
+        }
+        return found;
     }
 }

@@ -2,6 +2,8 @@ package moldau.client.engine.group;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import moldau.base.fault.Malformed;
 import moldau.client.Assignor;
+import moldau.client.TopicPartition;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.net.Leaders;
@@ -27,6 +30,8 @@ final class ClassicLeader {
     private final Set<String> wanted = new TreeSet<>();
     /// Partitions by topic; null until they are shared out.
     private Map<String, Integer> sharedOut;
+    /// Where their replicas were then; empty if no member names a rack.
+    private Map<TopicPartition, Set<Integer>> replicasThen = Map.of();
     private long askedMs;
 
     ClassicLeader(ConsumerContext context, List<JoinGroupResponse.Member> joined) {
@@ -50,7 +55,7 @@ final class ClassicLeader {
     }
 
     List<SyncGroupRequest.Assignment> shareOut(Assignor assignor) {
-        Assignor.Plan plan = assignor.assign(members, counts(wanted));
+        Assignor.Plan plan = assignor.assign(members, counts(wanted), racks(replicas()));
         note(plan.counts());
         var rows = new ArrayList<SyncGroupRequest.Assignment>();
         plan.shares().forEach((id, share) ->
@@ -67,6 +72,7 @@ final class ClassicLeader {
     private void note(Map<String, Integer> counts) {
         sharedOut = new TreeMap<>(counts);
         sharedOut.keySet().retainAll(wanted);
+        replicasThen = replicas();
         askedMs = context.links().nowMs();
     }
 
@@ -77,6 +83,35 @@ final class ClassicLeader {
             if (topic != null && topic.error() == Errors.NONE) counts.put(each, topic.partitions());
         }
         return counts;
+    }
+
+    private Map<TopicPartition, Set<Integer>> replicas() {
+        var replicas = new HashMap<TopicPartition, Set<Integer>>();
+        if (members.stream().allMatch(each -> each.rack() == null)) return replicas;
+        for (String each : wanted) {
+            Leaders.Topic topic = context.leaders().topic(each);
+            for (int i = 0; topic != null && i < topic.partitions(); i++) {
+                replicas.put(new TopicPartition(each, i), Set.copyOf(topic.replicas().get(i)));
+            }
+        }
+        return replicas;
+    }
+
+    /// A broker that is away has no rack.
+    private Map<TopicPartition, Set<String>> racks(Map<TopicPartition, Set<Integer>> replicas) {
+        var racks = new HashMap<TopicPartition, Set<String>>();
+        replicas.forEach((partition, brokers) -> {
+            var its = new HashSet<String>();
+            for (int each : brokers) its.add(context.leaders().rack(each));
+            its.remove(null);
+            racks.put(partition, its);
+        });
+        return racks;
+    }
+
+    /// Both sides are seen with the brokers of now, so that one that restarts does not make the group join anew.
+    private boolean haveRacksChanged() {
+        return !racks(replicas()).equals(racks(replicasThen));
     }
 
     /// Asks about the topics if it is time. One that was not there is asked for again and again, for it may be made
@@ -94,7 +129,7 @@ final class ClassicLeader {
         var watched = new TreeSet<>(wanted);
         watched.addAll(own.get());
         context.leaders().refresh(List.copyOf(watched)).thenRun(() -> context.inbox().addForPoll(() -> {
-            if (!counts(watched).equals(sharedOut)) changed.run();
+            if (!counts(watched).equals(sharedOut) || haveRacksChanged()) changed.run();
         }));
     }
 }

@@ -339,8 +339,9 @@ public final class ClassicMember implements GroupMember {
         List<TopicPartition> owned = List.copyOf(held.owned());
         var protocols = new ArrayList<JoinGroupRequest.Protocol>();
         for (Assignor each : assignors) {
-            protocols.add(new JoinGroupRequest.Protocol(each.label(), GroupBytes.subscription(
-                    new Assignor.Member("", null, said, owned, generation(), each.userData(Set.copyOf(said))))));
+            protocols.add(new JoinGroupRequest.Protocol(each.label(), GroupBytes.subscription(new Assignor.Member(
+                    "", null, said, owned, generation(), each.userData(Set.copyOf(said)),
+                    settings.get(ConsumerSettings.CLIENT_RACK)))));
         }
         var request = JoinGroupRequest.DEFAULT.withGroupId(groupId)
                 .withSessionTimeoutMs(settings.get(ConsumerSettings.SESSION_TIMEOUT_MS))

@@ -35,7 +35,7 @@ public final class GroupBytes {
         var out = new WireWriter().begin();
         out.int16(SUBSCRIPTION_VERSION);
         ConsumerProtocolSubscription.DEFAULT.withTopics(said.topics())
-                .withGenerationId(said.generation()).withOwnedPartitions(owned)
+                .withGenerationId(said.generation()).withOwnedPartitions(owned).withRackId(said.rack())
                 .withUserData(said.userData() == null ? null : ByteBuffer.wrap(said.userData()))
                 .write(out, SUBSCRIPTION_VERSION);
         return out.toBytes();
@@ -50,7 +50,7 @@ public final class GroupBytes {
             for (int each : topic.partitions()) owned.add(new TopicPartition(topic.topic(), each));
         }
         return new Assignor.Member(memberId, instanceId, said.topics(), owned, said.generationId(),
-                bytes(said.userData()));
+                bytes(said.userData()), said.rackId());
     }
 
     private static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {

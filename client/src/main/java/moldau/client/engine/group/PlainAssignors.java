@@ -1,9 +1,11 @@
 package moldau.client.engine.group;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Assignor;
@@ -41,14 +43,25 @@ public enum PlainAssignors implements Assignor {
 
     @Override
     public Plan assign(List<Member> members, Map<String, Integer> counts) {
+        return assign(members, counts, Map.of());
+    }
+
+    @Override
+    public Plan assign(List<Member> members, Map<String, Integer> counts, Map<TopicPartition, Set<String>> racks) {
         var shares = new LinkedHashMap<String, Share>();
-        partitions(members, counts).forEach((member, its) -> shares.put(member, new Share(its, null)));
+        partitions(members, counts, new ReplicaRacks(racks))
+                .forEach((member, its) -> shares.put(member, new Share(its, null)));
         return new Plan(shares, counts);
     }
 
     /// @param counts partitions by topic; topics that are not there are left out
     /// @return by member id; every member has an entry
     public Map<String, List<TopicPartition>> partitions(List<Member> members, Map<String, Integer> counts) {
+        return partitions(members, counts, new ReplicaRacks(Map.of()));
+    }
+
+    private Map<String, List<TopicPartition>> partitions(
+            List<Member> members, Map<String, Integer> counts, ReplicaRacks racks) {
         var sorted = new ArrayList<>(members);
         sorted.sort(null);
         var shares = new LinkedHashMap<String, List<TopicPartition>>();
@@ -57,26 +70,27 @@ public enum PlainAssignors implements Assignor {
         for (Member each : members) topics.addAll(each.topics());
         topics.retainAll(new TreeMap<>(counts).keySet());
         switch (this) {
-            case RANGE -> range(sorted, topics, counts, shares);
+            case RANGE -> range(sorted, topics, counts, racks, shares);
             case ROUND_ROBIN -> roundRobin(sorted, topics, counts, shares);
         }
         return shares;
     }
 
-    private static void range(List<Member> sorted, TreeSet<String> topics,
-            Map<String, Integer> counts, Map<String, List<TopicPartition>> shares) {
+    private static void range(List<Member> sorted, TreeSet<String> topics, Map<String, Integer> counts,
+            ReplicaRacks racks, Map<String, List<TopicPartition>> shares) {
+        record Kind(List<String> takers, int count) {}
+        var byId = new HashMap<String, Member>();
+        for (Member each : sorted) byId.put(each.memberId(), each);
+        var alike = new LinkedHashMap<Kind, List<String>>();
         for (String topic : topics) {
-            var takers = new ArrayList<Member>();
-            for (Member each : sorted) if (each.topics().contains(topic)) takers.add(each);
-            int count = counts.get(topic);
-            int next = 0;
-            for (int i = 0; i < takers.size(); i++) {
-                int share = count / takers.size() + (i < count % takers.size() ? 1 : 0);
-                for (int k = 0; k < share; k++) {
-                    shares.get(takers.get(i).memberId()).add(new TopicPartition(topic, next++));
-                }
-            }
+            var takers = new ArrayList<String>();
+            for (Member each : sorted) if (each.topics().contains(topic)) takers.add(each.memberId());
+            alike.computeIfAbsent(new Kind(takers, counts.get(topic)), _ -> new ArrayList<>()).add(topic);
         }
+        alike.forEach((kind, its) ->
+                new TopicRanges(its, kind.takers().stream().map(byId::get).toList(), kind.count())
+                        .shareOut(racks, shares));
+        for (List<TopicPartition> each : shares.values()) each.sort(null);
     }
 
     private static void roundRobin(List<Member> sorted, TreeSet<String> topics,

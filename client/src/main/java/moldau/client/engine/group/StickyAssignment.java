@@ -6,12 +6,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
-/// Shares partitions out evenly and leaves as many as possible with those who read them now. The same names and bytes
-/// as in Apache's clients, so that it does not matter who leads.
+/// Shares partitions out evenly, then near their replicas, and leaves as many as that allows with those who read them
+/// now. The same names and bytes as in Apache's clients, so that it does not matter who leads.
 public final class StickyAssignment implements Assignor {
     private static final int NO_GENERATION = -1;
     private static final int NAME_BYTES_MAX = 249;
@@ -96,13 +97,19 @@ public final class StickyAssignment implements Assignor {
 
     @Override
     public Plan assign(List<Member> members, Map<String, Integer> counts) {
+        return assign(members, counts, Map.of());
+    }
+
+    @Override
+    public Plan assign(List<Member> members, Map<String, Integer> counts, Map<TopicPartition, Set<String>> racks) {
         var sorted = new ArrayList<>(members);
         sorted.sort(null);
-        var balance = new BalancedAssignment(sorted, counts);
+        var balance = new BalancedAssignment(sorted, counts, new ReplicaRacks(racks));
         Map<TopicPartition, String> owners = owners(sorted);
         owners.forEach(balance::keep);
         balance.fill();
         balance.even();
+        balance.bringNear();
         var shares = new LinkedHashMap<String, Share>();
         for (Member each : sorted) {
             var its = new ArrayList<TopicPartition>(balance.of(each));
