@@ -33,7 +33,7 @@ record SendLimits(
             case ZSTD -> new Compression(codec, s.get(ProducerSettings.COMPRESSION_ZSTD_LEVEL));
             case NONE, SNAPPY -> Compression.of(codec);
         };
-        return new SendLimits(s.get(ProducerSettings.BATCH_SIZE), grownBatchBytes(s),
+        return new SendLimits(s.get(ProducerSettings.BATCH_SIZE), grownBatchBytes(s, acksCode),
                 lingerMs(s) * 1_000_000,
                 s.get(ProducerSettings.BUFFER_MEMORY), s.get(ProducerSettings.MAX_BLOCK_MS),
                 s.get(ProducerSettings.MAX_REQUEST_SIZE),
@@ -45,10 +45,10 @@ record SendLimits(
     }
 
     /// A partition that is behind catches up with fewer, larger batches, and no record waits longer for it. Whoever
-    /// names a size gets that one.
-    private static int grownBatchBytes(Settings s) {
+    /// names a size gets that one; so does who wants no answers, and would not hear that a topic takes less.
+    private static int grownBatchBytes(Settings s, short acks) {
         int batchBytes = s.get(ProducerSettings.BATCH_SIZE);
-        if (s.isGiven(ProducerSettings.BATCH_SIZE)) return batchBytes;
+        if (s.isGiven(ProducerSettings.BATCH_SIZE) || acks == 0) return batchBytes;
         return Math.max(batchBytes, Math.min(GROWN_BATCH_BYTES, s.get(ProducerSettings.MAX_REQUEST_SIZE) / 2));
     }
 

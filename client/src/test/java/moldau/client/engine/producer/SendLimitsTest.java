@@ -53,6 +53,12 @@ class SendLimitsTest {
         assertEquals(isIdempotent, of(words, Face.KAFKA).idempotent());
     }
 
+    @ParameterizedTest
+    @CsvSource({"acks=all, 131072", "acks=1, 131072", "acks=0, 16384", "batch.size=20000, 20000"})
+    void batchesGrowOnlyWhereARefusalWouldBeHeard(String words, int bytes) {
+        assertEquals(bytes, of(words, Face.KAFKA).grownBatchBytes());
+    }
+
     @Test
     void theDefaultDeliveryTimeOutLeavesRoomForOneTry() {
         assertEquals(230_000_000_000L, of("linger.ms=200000", Face.KAFKA).deliveryNanos());
