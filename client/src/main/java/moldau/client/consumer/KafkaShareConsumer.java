@@ -213,7 +213,8 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
             try {
                 callback.onComplete(Map.of(each.partition(), each.offsets()),
                         each.failure() == null ? null : Translation.of(each.failure()));
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
+                // A poll that has records must not end by this: the next one would accept them unseen.
                 LOG.error("The callback for acknowledgements of {} failed", each.partition().topicPartition(), e);
             } finally {
                 isCallingBack = false;

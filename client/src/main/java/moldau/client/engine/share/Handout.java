@@ -21,7 +21,7 @@ final class Handout<R> {
     /// Acknowledgements go to who delivered.
     final int broker;
     private final List<Entry<R>> entries = new ArrayList<>();
-    private RuntimeException failure;
+    private Throwable failure;
 
     /// One record; or offsets of which the program gets none, because there is none or it cannot be read.
     private static final class Entry<R> {
@@ -86,12 +86,14 @@ final class Handout<R> {
     }
 
     /// A poll throws this in place of handing out anything.
-    void fail(RuntimeException why) {
+    ///
+    /// @param why unchecked
+    void fail(Throwable why) {
         failure = why;
     }
 
     /// @return null if it is one of records
-    RuntimeException failure() {
+    Throwable failure() {
         return failure;
     }
 

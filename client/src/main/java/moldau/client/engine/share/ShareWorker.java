@@ -236,7 +236,8 @@ public final class ShareWorker<R> {
                 continue;
             }
             held.put(partition, next);
-            if (next.failure() != null) throw next.failure();
+            if (next.failure() instanceof Error error) throw error;
+            if (next.failure() != null) throw (RuntimeException) next.failure();
             taken.put(partition, records);
             count += records.size();
             counts.records.addAndGet(records.size());

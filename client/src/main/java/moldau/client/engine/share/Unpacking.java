@@ -83,7 +83,9 @@ final class Unpacking<R> {
             next = offset + 1;
         } catch (Malformed malformed) {
             throw malformed;
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException | Error unreadable) {
+            // Thrown from here, it would end a poll that holds records of other partitions, and the next one would
+            // accept those unseen.
             fail(offset, Handout.RELEASE, unreadable);
         }
     }
@@ -100,7 +102,7 @@ final class Unpacking<R> {
         }
     }
 
-    private void fail(long last, byte type, RuntimeException why) {
+    private void fail(long last, byte type, Throwable why) {
         close();
         sayUpTo(last, type);
         current.fail(why);

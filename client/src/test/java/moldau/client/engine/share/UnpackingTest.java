@@ -1,0 +1,35 @@
+package moldau.client.engine.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import java.util.List;
+import moldau.client.common.TopicIdPartition;
+import moldau.client.common.Uuid;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Head;
+import moldau.wire.message.ShareFetchResponse;
+import org.junit.jupiter.api.Test;
+
+class UnpackingTest {
+    @Test
+    void anErrorOfADeserializerCostsOnlyItsRecord() {
+        var error = new NoClassDefFoundError("the class of a record");
+        var row = ShareFetchResponse.Partition.DEFAULT
+                .withAcquiredRecords(List.of(new ShareFetchResponse.Acquired(0, 2, (short) 1)));
+        try (var builder = new BatchBuilder()) {
+            for (int i = 0; i < 3; i++) builder.append(1, null, new byte[1]);
+            row = row.withRecords(builder.build(Head.DEFAULT));
+        }
+        DeliveryShape<Long> shape = (_, _, at, _) -> {
+            if (at.offset() == 1) throw error;
+            return at.offset();
+        };
+
+        List<Handout<Long>> handouts = Unpacking.of(new TopicIdPartition(new Uuid(1, 2), 0, "t"), 1, row, shape, true);
+
+        assertEquals(List.of(List.of(0L), List.of(), List.of(2L)), handouts.stream().map(Handout::records).toList());
+        assertSame(error, handouts.get(1).failure());
+        assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
+    }
+}
