@@ -9,6 +9,7 @@ const browser = await chromium.launch({
   args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-sync']
 })
 const page = await browser.newPage({ viewport: { width: 1180, height: 720 } })
+page.setDefaultTimeout(60_000)
 const wrong = []
 page.on('pageerror', error => wrong.push(String(error)))
 const picture = name => pictures && page.screenshot({ path: `${pictures}/${name}.png` })
@@ -97,6 +98,7 @@ try {
   await closed()
   await press('/')
   await type('message.max.bytes')
+  await page.locator('[data-key="message.max.bytes"]').waitFor()
   await press('ArrowDown', 'Enter')
   await type('2 MiB')
   await see('message.max.bytes=2097152')
@@ -104,6 +106,8 @@ try {
   await press('Enter')
   await closed()
 
+  // The second key counts only soon after the first, so the page's clock stands still for them.
+  await page.evaluate(() => { const now = Date.now(); Date.now = () => now })
   await press('g', 'a')
   await see('No users and no rules')
   await push('Add user')

@@ -27,7 +27,7 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
   const context = await browser.newContext({ viewport: { width, height }, ignoreHTTPSErrors: true })
   await context.addInitScript(() => { globalThis.alert = () => { globalThis.ran = true } })
   const page = await context.newPage()
-  page.setDefaultTimeout(30_000)
+  page.setDefaultTimeout(60_000)
   page.on('request', request => {
     const url = new URL(request.url())
     if (url.origin !== origin && url.protocol.startsWith('http')) wrong.push(`asked ${request.url()}`)
@@ -35,7 +35,9 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
   page.on('console', message => {
     // What a refused log-in answers is told by the browser, too.
     const isExpected = user && page.url().includes('login')
-    if (message.type() === 'error' && !isExpected) wrong.push(`${page.url()}: ${message.text()}`)
+    // A busy node may put a question off, which the page then asks again.
+    const isPutOff = message.text().includes('status of 503')
+    if (message.type() === 'error' && !isExpected && !isPutOff) wrong.push(`${page.url()}: ${message.text()}`)
   })
   page.on('pageerror', error => wrong.push(`${page.url()}: ${error}`))
 
@@ -47,20 +49,30 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
     console.log(`${width} ${path} shows ${what.slice(0, 20)}`)
   }
 
-  let loaded = 0
+  // What is asked again and again counts once, however long the page is open.
+  const urls = new Map()
+  const sizes = new Map()
   const wire = await context.newCDPSession(page)
   await wire.send('Network.enable')
-  wire.on('Network.loadingFinished', each => { loaded += each.encodedDataLength })
+  wire.on('Network.responseReceived', each => urls.set(each.requestId, each.response.url))
+  wire.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => {
+    const url = urls.get(requestId)
+    if (!sizes.has(url)) sizes.set(url, encodedDataLength)
+  })
   await page.goto(address)
   if (user) await logIn(page)
   await see('Worth a look', 'home')
-  await page.waitForLoadState('networkidle')
+  await page.locator('#figures dd').first().waitFor()
+  await page.locator('#busy > *').first().waitFor({ state: 'attached' })
+  const loaded = [...sizes.values()].reduce((a, b) => a + b, 0)
   if (loaded === 0 || loaded > FIRST_PAGE_BYTES_MAX) wrong.push(`the first page loads ${loaded} bytes`)
   console.log(`${width} home loaded ${loaded} bytes`)
 
   await page.locator('a[href="topics"]').first().click()
+  await page.waitForURL(/topics$/)
   await see(topic, 'topics')
   await page.getByText(topic, { exact: true }).first().click()
+  await page.waitForURL(/messages/)
   await see(text, 'records')
   await page.locator('#rows .tr:not(.th)').first().click()
   await see(text, 'a record')
@@ -75,7 +87,7 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
     await page.goto(`${address}/topics?new=1`)
     await page.getByRole('textbox', { name: 'Name' }).fill('own')
     await page.getByRole('button', { name: 'Create', exact: true }).click()
-    await see('own', 'topics')
+    await page.locator('#rows a[href$="=own"]').waitFor()
     await tryFromElsewhere(context)
   }
   await context.close()

@@ -52,7 +52,7 @@ await home.getByText('is full').first().waitFor({ state: 'detached' })
 for (const end of ['kill', 'stop']) {
   await happen(end)
   for (const page of pages) {
-    await page.getByText(/No connection.*What you see is from/).waitFor()
+    await page.getByText(/No connection. The node does not answer.*What you see is from/).waitFor()
     assert.equal(await page.locator('.live:visible').count(), 0, `${page.url()} is live without a node`)
     assert.equal(await page.locator('body.lost').count(), 1, `${page.url()} is not dimmed`)
   }
@@ -77,7 +77,7 @@ async function remembers () {
   }
   await chart.press('Shift+PageUp')
   await chart.press('Enter')
-  const asked = new URL(history.url()).searchParams
+  const asked = new URLSearchParams(await history.evaluate(() => location.search))
   const from = Date.parse(asked.get('from'))
   assert.equal(Date.parse(asked.get('to')) - from, 110_000)
   const clock = ms => new Date(ms).toISOString().slice(11, 19)

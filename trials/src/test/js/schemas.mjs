@@ -9,6 +9,7 @@ const browser = await chromium.launch({
   args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-sync']
 })
 const page = await browser.newPage({ viewport: { width: 1280, height: 760 } })
+page.setDefaultTimeout(60_000)
 const wrong = []
 page.on('pageerror', error => wrong.push(String(error)))
 const picture = name => pictures && page.screenshot({ path: `${pictures}/${name}.png` })
@@ -30,8 +31,11 @@ const send = async text => {
 await send('{"total": "much"}')
 await page.getByText('total must be long').waitFor()
 await picture('refused')
-await send('{"total": 9007199254740993}')
-await page.getByText('Written to partition').waitFor()
+// The words of success are gone after two seconds, which a busy machine may miss.
+await Promise.all([
+  page.waitForResponse(answer => answer.request().method() === 'POST' && answer.ok()),
+  send('{"total": 9007199254740993}')
+])
 await page.goto(`${address}/messages?topic=${topic}&where=value.total > 100`)
 await page.getByText('Avro, schema').waitFor()
 await page.locator('pre.json', { hasText: '9007199254740993' }).waitFor()

@@ -61,11 +61,34 @@ try {
 }
 for (const page of pages) await page.getByText('No connection').waitFor({ state: 'detached' })
 
-const half = route => route.fulfill({ status: 200, contentType: 'application/json', body: '{"topics":[' })
-await topics.route('**/api/topics', half)
-await topics.getByText(/No connection.*What you see is from/).waitFor()
-await topics.unroute('**/api/topics', half)
-await topics.getByText('No connection').waitFor({ state: 'detached' })
+/** Answers in the node's place until what it gives is called. Taking a route away would race with its requests. */
+async function standIn (page, url, answer) {
+  let isOn = true
+  await page.route(url, route => isOn ? route.fulfill({ contentType: 'application/json', ...answer }) : route.fallback())
+  return () => { isOn = false }
+}
+
+for (const body of ['{"topics":[', '']) {
+  const end = await standIn(topics, '**/api/topics', { status: 200, body })
+  await topics.getByText(/No connection.*What you see is from/).waitFor()
+  end()
+  await topics.getByText('No connection').waitFor({ state: 'detached' })
+}
+
+await groups.keyboard.press('Escape')
+await groups.getByText('Partitions of').waitFor()
+const endRefusal = await standIn(groups, `**/api/groups/${group}`, { status: 503, body: '{"error":"it is busy"}' })
+await groups.getByText('members are not shown: it is busy').waitFor()
+assert.equal(await groups.getByText('Partitions of').count(), 0, 'what is not known any more is not shown')
+endRefusal()
+
+// A page that has heard nothing takes keys all the same, and does not say that there is nothing.
+await history.route('**/api/**', route => route.abort())
+await history.reload()
+await history.getByText('No connection').waitFor()
+for (const key of ['End', 'Enter', 'Control+k']) await history.locator('.chart').first().press(key)
+await history.keyboard.type(topic)
+await history.getByText('has not told all').waitFor()
 
 await browser.close()
 assert.deepEqual(errors, [])

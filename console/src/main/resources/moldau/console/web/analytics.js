@@ -3,7 +3,9 @@ import { $, h, put, s, wave } from './dom.js';
 import { fmt } from './format.js';
 import { answered, failed } from './connection.js';
 import { frame } from './shell.js';
-import { get, post } from './api.js';
+import { PATIENCE_MS, RETRY_MS, get, post, whyNot } from './api.js';
+import { unpressed } from './press.js';
+import { redraw } from './rows.js';
 import { params } from './address.js';
 import { say } from './talk.js';
 import { isFiltered, records, siteViews } from './site-views.js';
@@ -80,13 +82,13 @@ function drawNodes() {
       await post(`/api/analytics/nodes/${node.id}/${node.up ? 'kill' : 'start'}`, {});
       bars.at(-2).mark = `node ${node.id} ${node.up ? 'killed' : 'started'}`;
     } catch (fault) {
-      say(fault.message);
+      say(whyNot(fault));
     }
   };
   $('nodes').hidden = !it.nodes.length;
   $('note').hidden = !it.nodes.length;
   $('note').textContent = it.nodes.length ? 'Stop a node: the counts go on.' : '';
-  put(
+  redraw(
     $('nodes'),
     ...it.nodes.map((node) =>
       h(
@@ -100,6 +102,7 @@ function drawNodes() {
           `button.btn.tiny${node.up ? '.risk' : ''}`,
           {
             onclick: () => play(node),
+            'data-key': `node ${node.id}`,
             'aria-label': `${node.up ? 'Kill' : 'Start'} node ${node.id}`,
           },
           node.up ? 'Kill' : 'Start',
@@ -176,8 +179,7 @@ async function fill() {
   });
 }
 
-const news = new EventSource('/api/analytics/news');
-news.addEventListener('site', (event) => {
+async function heardSite(event) {
   it = JSON.parse(event.data);
   answered('site');
   // The window that is open now has its count a little later.
@@ -192,15 +194,39 @@ news.addEventListener('site', (event) => {
     }
   }
   before = it;
+  await unpressed();
   if (isLive && !document.hidden) draw();
-});
+}
+
 /** Between two of those only the sum goes on: whoever clicks sees it at once. */
-news.addEventListener('count', (event) => {
+function heardCount(event) {
   if (!it) return;
   const { sent, counted } = JSON.parse(event.data);
   if (isLive && !document.hidden) drawLedger({ ...it, sent, counted });
-});
-news.onerror = () => failed('site');
+}
+
+/** A browser gives a stream up for good when it is refused, and never when it falls silent. */
+function follow() {
+  const news = new EventSource('/api/analytics/news');
+  let silence;
+  const broken = () => {
+    news.close();
+    clearTimeout(silence);
+    failed('site');
+    if (it) it.lately = [];
+    setTimeout(follow, RETRY_MS);
+  };
+  const expect = () => {
+    clearTimeout(silence);
+    silence = setTimeout(broken, PATIENCE_MS);
+  };
+  news.addEventListener('site', expect);
+  news.addEventListener('site', heardSite);
+  news.addEventListener('count', heardCount);
+  news.onerror = broken;
+  expect();
+}
+follow();
 
 const setLive = (on) => {
   isLive = on;

@@ -1,7 +1,11 @@
 import { answered, failed } from './connection.js';
+import { unpressed } from './press.js';
 
 /** A node that hangs is as good as gone. */
-const PATIENCE_MS = 10_000;
+export const PATIENCE_MS = 10_000;
+/** For what is asked once: a search or a change may have to wait at the node. */
+const LONG_PATIENCE_MS = 60_000;
+export const RETRY_MS = 3000;
 
 /** What the node answered instead of what was asked for. */
 export class Refused extends Error {
@@ -11,35 +15,38 @@ export class Refused extends Error {
   }
 }
 
-/** An answer that breaks off after its head is none. A refusal is one even without its reason. */
-async function bodyOf(response) {
-  if (!response.ok) return response.json().catch(() => ({}));
-  try {
-    const text = await response.text();
-    return text ? JSON.parse(text) : {};
-  } catch (cause) {
-    throw new Error('The node’s answer broke off.', { cause });
-  }
-}
+/** Whether asking again may help. */
+export const mayPass = (fault) => !fault.status || fault.status >= 500;
 
-async function answer(response) {
-  const body = await bodyOf(response);
+/** Gives the whole answer as `read` makes it, or throws words for people. A refusal is one even without its reason. */
+async function ask(path, options, patienceMs, read = (response) => response.json()) {
+  let response;
+  try {
+    response = await fetch(path, { ...options, signal: AbortSignal.timeout(patienceMs) });
+    if (response.ok) return await read(response);
+  } catch (cause) {
+    throw new Error('The node does not answer', { cause });
+  }
   // The session is over: whoever comes back sees this page again.
   if (response.status === 401)
     location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
-  if (!response.ok) throw new Refused(response.status, body.error ?? `HTTP ${response.status}`);
-  return body;
+  const body = await response.json().catch(() => null);
+  throw new Refused(response.status, body?.error ?? `HTTP ${response.status}`);
 }
 
-export const get = async (path, options) => answer(await fetch(path, options));
+export const get = (path, patienceMs = LONG_PATIENCE_MS) =>
+  ask(path, {}, patienceMs).finally(unpressed);
 
-let token;
-/** Changes something. The token shows that a page of this console asks. */
+/** Changes something. The token shows that a page of this console asks; each start of the node has another. */
 export async function post(path, body) {
-  token ??= await (await fetch('/api/token')).text();
+  const token = await ask('/api/token', {}, LONG_PATIENCE_MS, (response) => response.text());
   const headers = { 'Content-Type': 'application/json', 'X-Moldau-Token': token };
-  return answer(await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) }));
+  return ask(path, { method: 'POST', headers, body: JSON.stringify(body) }, LONG_PATIENCE_MS);
 }
+
+/** What to say of a change that failed. */
+export const whyNot = (fault) =>
+  fault.status ? fault.message : 'The node did not answer: it may or may not be done.';
 
 /**
  * Asks again and again while the page is looked at; a hidden tab does no work. `draw` is given each
@@ -55,7 +62,7 @@ export function watch(path, everyMs, draw) {
     const now = typeof path === 'function' ? path() : path;
     if (!now) answered(path);
     else if (!document.hidden) {
-      const found = await get(now, { signal: AbortSignal.timeout(PATIENCE_MS) }).catch((fault) => {
+      const found = await get(now, PATIENCE_MS).catch((fault) => {
         if (mine === asked) failed(path, fault);
       });
       if (found && mine === asked) {

@@ -1,6 +1,7 @@
 /* The dialog of every change: what is asked, what will come of it, and the command that does the same. */
 import { h, put } from './dom.js';
 import { fmt } from './format.js';
+import { whyNot } from './api.js';
 import { command, say } from './talk.js';
 import { refocus } from './rows.js';
 
@@ -46,7 +47,7 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
     try {
       found = await preview();
     } catch (fault) {
-      refusal = fault.message;
+      refusal ||= fault.message;
     }
     if (mine !== asked) return;
     shown = found;
@@ -69,21 +70,21 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
   async function run() {
     if (isRunning || !shown?.run) return;
     isRunning = true;
+    outcome.setAttribute('aria-busy', 'true');
     try {
       say(await shown.run(), 4000);
       box.close();
       done?.();
     } catch (fault) {
-      await look(
-        fault.status ? fault.message : 'The node did not answer: it may or may not be done.',
-      );
+      if (box.open) await look(whyNot(fault));
+      else say(whyNot(fault), 8000);
     }
     isRunning = false;
   }
   async function entered(e) {
     if (e.key !== 'Enter' || e.isComposing || !e.target.matches('input, select')) return;
     e.preventDefault();
-    await (timer ? (looking = look()) : looking);
+    await (timer || !shown ? (looking = look()) : looking);
     if (shown?.risky) cancel.focus();
     else if (shown?.pauses) (outcome.querySelector('button') ?? go).focus();
     else if (box.open) run();

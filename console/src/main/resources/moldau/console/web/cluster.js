@@ -115,10 +115,12 @@ function told(it) {
     ),
     it.nodes.sort((a, b) => a.id - b.id).map((each) => node(each, it.quorum)),
   );
-  if (it.quorum) {
-    $('epoch').textContent = `epoch ${fmt.int(it.quorum.epoch)}, led by node ${it.quorum.leader}`;
-    put($('quorum'), ...it.quorum.voters.map((each) => voter(each, it.quorum)));
-  }
+  const { quorum } = it;
+  $('epoch').textContent = quorum ? `epoch ${fmt.int(quorum.epoch)}, led by node ${quorum.leader}` : '';
+  put(
+    $('quorum'),
+    quorum ? quorum.voters.map((each) => voter(each, quorum)) : h('p.faint', {}, 'Not known.'),
+  );
   missing(it);
   offer(it.nodes);
 }

@@ -1,7 +1,13 @@
 /* Commands that a page offers to copy. Each word is quoted, and they reach this node the way it was started. */
-import { get } from './api.js';
+import { RETRY_MS, get } from './api.js';
 
-const here = await get('/api/here').catch(() => ({ command: 'moldau' }));
+let here = { command: 'moldau' };
+const learn = () =>
+  get('/api/here').then(
+    (found) => (here = found),
+    () => setTimeout(learn, RETRY_MS),
+  );
+await learn();
 const USUAL = ['127.0.0.1:9092', 'localhost:9092'];
 
 /** A word for the shell, quoted only when it has to be. */

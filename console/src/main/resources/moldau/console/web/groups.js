@@ -3,14 +3,14 @@ import { fmt, name } from './format.js';
 import { spark } from './charts.js';
 import { filled, lineChart } from './timechart.js';
 import { timeRange } from './range.js';
-import { readTime, zoneName } from './zone.js';
 import { LATE_MS, frame } from './shell.js';
-import { get, post, watch } from './api.js';
+import { PATIENCE_MS, get, watch } from './api.js';
 import { moldau } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { refocus } from './rows.js';
-import { copy, say, state } from './talk.js';
+import { reset } from './group-reset.js';
+import { state } from './talk.js';
 
 const STEP_MS = 4000;
 const NOISE_MS = 20_000;
@@ -18,6 +18,9 @@ let groups = [],
   current = params.get('group'),
   detail = null,
   measuredAt = 0;
+/** Why there is no detail, and the group whose detail is on its way. */
+let noDetail = '',
+  awaited = null;
 
 /** What the node remembers of a group, with the path by which that was asked. */
 let past = null,
@@ -32,7 +35,7 @@ const pastPath = () =>
   `/api/history?${range.query()}&group=${encodeURIComponent(current)}`;
 const lookBack = watch(pastPath, 10_000, (course, path) => {
   past = { course, path };
-  if (!document.querySelector('dialog')) draw();
+  draw();
 });
 
 frame('groups', (summary) => {
@@ -81,6 +84,7 @@ function rows() {
 function choose(group) {
   current = group;
   detail = null;
+  noDetail = '';
   remember({ group });
   rows();
   draw();
@@ -230,7 +234,11 @@ function draw() {
       ),
       h(
         'button.btn',
-        { 'data-key': 'reset', onclick: () => reset(g), disabled: !g.topics.length },
+        {
+          'data-key': 'reset',
+          onclick: () => reset(g, detail?.members.length ?? 0, refresh),
+          disabled: !g.topics.length,
+        },
         'Reset offsets…',
       ),
     ),
@@ -256,6 +264,7 @@ function draw() {
         ),
         chart,
       ),
+      noDetail && h('p.warn', {}, `Its partitions and members are not shown: ${noDetail}.`),
       [...topics].map(([topic, parts]) => partitions(topic, parts)),
       detail?.members.length > 0 && members(detail.members),
     ),
@@ -265,154 +274,22 @@ function draw() {
   else if (focused) refocus(focused.dataset.key);
 }
 
-/** Moving a group always shows where every partition would go before anything moves. */
-function reset(g) {
-  const ways = { Beginning: 'start', Time: 'time', End: 'end', 'By records': 'by' };
-  let way = 'Time',
-    rows = [],
-    wrong = '';
-  const time = h('input', {
-    value: fmt.stamp(Date.now() - 3600e3).slice(0, 16),
-    size: 16,
-  });
-  const count = h('input', { value: '-100', size: 8 });
-  const asked = () => ({
-    to: ways[way],
-    at: readTime(time.value),
-    by: count.value,
-  });
-  const path = `/api/groups/${encodeURIComponent(g.name)}/reset`;
-  const preview = async () => {
-    try {
-      if (way === 'Time' && !asked().at) throw new Error('Write the time as 2026-11-01 03:00.');
-      rows = (await post(path, { ...asked(), dry: true })).partitions;
-      wrong = '';
-    } catch (fault) {
-      rows = [];
-      wrong = fault.message;
-    }
-    show();
-  };
-  const move = async () => {
-    box.close();
-    try {
-      await post(path, asked());
-      say(`${g.name} goes on there`);
-      refresh();
-      look();
-    } catch (fault) {
-      say(fault.message);
-    }
-  };
-  const command = () => {
-    const to = {
-      start: 'start',
-      end: 'end',
-      time: `@${asked().at ? fmt.iso(asked().at).replace('.000', '') : 'TIME'}`,
-      by: count.value,
-    }[ways[way]];
-    return moldau('group reset', g.name, '--to', to, '--dry-run');
-  };
-  const difference = (p) => BigInt(p.then) - BigInt(p.now);
-  const signed = (n) => `${n > 0n ? '+' : n < 0n ? '−' : ''}${fmt.int(n < 0n ? -n : n)}`;
-  const box = h('dialog.plan.reset', {
-    tabindex: -1,
-    'aria-labelledby': 'reset-h',
-    onclose: () => box.remove(),
-  });
-  const running = detail?.members.length ?? 0;
-  time.onchange = count.onchange = preview;
-
-  function show() {
-    const sum = rows.reduce((all, p) => all + difference(p), 0n);
-    const effect =
-      wrong ||
-      (sum < 0n
-        ? `${fmt.int(-sum)} records will be read a second time.`
-        : sum > 0n
-          ? `${fmt.int(sum)} records will never be read by this group.`
-          : 'Nothing changes.');
-    const choice = (each) =>
-      h(
-        'button',
-        { 'aria-pressed': String(each === way), onclick: () => ((way = each), preview()) },
-        each,
-      );
-    put(
-      box,
-      h('h2', { id: 'reset-h' }, `Where should ${g.name} go on reading?`),
-      h(
-        'div.row.wrap',
-        {},
-        h('div.seg', { role: 'group', 'aria-label': 'New place' }, Object.keys(ways).map(choice)),
-        way === 'Time' && h('label.field', {}, h('span.sr', {}, 'Time,'), time, zoneName),
-        way === 'By records' && h('label.field', {}, h('span.sr', {}, 'Records'), count),
-      ),
-      h(
-        'div.preview',
-        { tabindex: 0, role: 'region', 'aria-label': 'Preview' },
-        h(
-          'div.tr.th',
-          {},
-          ['Partition', 'Now', 'Then', 'Difference'].map((text, i) =>
-            h(`span${i ? '.num' : ''}`, {}, text),
-          ),
-        ),
-        rows.map((p) =>
-          h(
-            'div.tr',
-            {},
-            h(
-              'span.cut',
-              { title: p.topic },
-              `${g.topics.length > 1 ? `${p.topic} ` : ''}${p.partition}`,
-            ),
-            h('span.num.soft', {}, fmt.int(BigInt(p.now))),
-            h('span.num', {}, fmt.int(BigInt(p.then))),
-            h('span.num', {}, signed(difference(p))),
-          ),
-        ),
-      ),
-      h(`p${wrong ? '.bad' : ''}`, {}, effect),
-      running > 0 &&
-        h(
-          'p.warn',
-          {},
-          `${running} ${running === 1 ? 'member is' : 'members are'} running. Stop them first: offsets can only be moved while nobody reads.`,
-        ),
-      h(
-        'div.row',
-        {},
-        h('button.link', { onclick: () => copy(command(), 'Command copied') }, 'Copy as command'),
-        h('span.grow'),
-        h('button.btn', { onclick: () => box.close() }, 'Leave as is'),
-        h(
-          'button.btn.main-act',
-          { disabled: running > 0 || !rows.length, onclick: move },
-          `Move ${rows.length} ${rows.length === 1 ? 'partition' : 'partitions'}`,
-        ),
-      ),
-    );
-  }
-  document.body.append(box);
-  show();
-  box.showModal();
-  preview();
-}
-
 async function look() {
   const group = current;
-  try {
-    const found = await get(`/api/groups/${encodeURIComponent(group)}`);
-    if (group !== current) return;
-    detail = found;
-    if (!document.querySelector('dialog')) draw();
-  } catch {
-    /* It may be gone; the list tells. */
-  }
+  if (awaited === group) return;
+  awaited = group;
+  const [found, why] = await get(`/api/groups/${encodeURIComponent(group)}`, PATIENCE_MS).then(
+    (it) => [it, ''],
+    (fault) => [null, fault.message],
+  );
+  if (awaited === group) awaited = null;
+  if (group !== current) return;
+  [detail, noDetail] = [found, why];
+  draw();
 }
 
 function told(found) {
+  const before = pastPath();
   groups = found.groups;
   measuredAt = found.at;
   $('empty')?.remove();
@@ -431,10 +308,12 @@ function told(found) {
     );
     return;
   }
-  if (!groups.some((g) => g.name === current) && innerWidth > 900) current = groups[0].name;
+  if (!groups.some((g) => g.name === current) && innerWidth > 900)
+    [current, detail, noDetail] = [groups[0].name, null, ''];
   rows();
+  draw();
   if (current) look();
-  if (!past) lookBack();
+  if (pastPath() !== before) lookBack();
 }
 
 $('q').oninput = rows;

@@ -2,7 +2,7 @@
 import { $, h } from './dom.js';
 import { fmt } from './format.js';
 import { frame } from './shell.js';
-import { get } from './api.js';
+import { get, watch } from './api.js';
 import { moldau } from './commands.js';
 import { params } from './address.js';
 import { state } from './talk.js';
@@ -13,13 +13,15 @@ import { ofTopic, settingList } from './setting-list.js';
 
 const topic = params.get('topic') ?? '';
 const tab = params.get('tab') ?? 'records';
+const path = `/api/topics/${encodeURIComponent(topic)}`;
 const here = `?topic=${encodeURIComponent(topic)}`;
 
 frame('topics');
 document.title = `${topic} · Moldau`;
 $('topic').append(h('span', {}, topic));
 
-function tabs(info) {
+function head(info) {
+  $('facts').textContent = `${fmt.rate(info.rate)} records/s, ${fmt.bytes(info.bytes)}`;
   const changed = info.settings.filter((each) => each.from === 'topic').length;
   const group = info.readers[0] ? `groups?group=${encodeURIComponent(info.readers[0])}` : 'groups';
   const all = [
@@ -49,15 +51,16 @@ function clear() {
 }
 
 try {
-  const info = await get(`/api/topics/${encodeURIComponent(topic)}`);
-  $('facts').textContent = `${fmt.rate(info.rate)} records/s, ${fmt.bytes(info.bytes)}`;
-  tabs(info);
+  const info = await get(path);
+  head(info);
+  // The table of partitions asks by itself.
+  if (tab !== 'partitions') watch(path, 5000, head);
   if (tab === 'records') records(info);
   else {
     clear();
     $('send').hidden = true;
-    if (tab === 'partitions') $('main').append(partitions(info, tabs));
-    else settingList($('main').appendChild(h('section')), ofTopic(topic, tabs));
+    if (tab === 'partitions') $('main').append(partitions(info, head));
+    else settingList($('main').appendChild(h('section')), ofTopic(topic, head));
   }
 } catch (fault) {
   const isMissing = fault.status === 404 || fault.status === 409;

@@ -15,13 +15,10 @@ const PAGES = [
   ['access', 'Access: users and rules', 'access'],
 ];
 
-/** What can be found now: pages and actions always, the rest if the cluster answers. */
-async function everything() {
-  const [summary, topics, groups, settings] = await Promise.all(
-    ['summary', 'topics', 'groups', 'settings'].map((what) =>
-      get(`/api/${what}`).catch(() => ({})),
-    ),
-  );
+const SOURCES = ['summary', 'topics', 'groups', 'settings'];
+
+/** What can be found now: pages and actions always, the rest as far as the cluster has answered. */
+function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
   const things = [
     { kind: 'Do', icon: 'plus', text: 'Create a topic', href: 'topics?new=1' },
     { kind: 'Do', icon: 'moon', text: 'Switch light and dark', also: 'theme', act: flipTheme },
@@ -72,9 +69,12 @@ async function everything() {
 
 /* Palette: pages, topics, groups and actions in one list */
 let dialog;
-export async function openPalette() {
+export function openPalette() {
   if (dialog?.open) return;
-  const things = await everything();
+  // It opens at once: what is typed before would be taken for keys of the page.
+  const known = {};
+  let awaited = SOURCES.length,
+    isWhole = true;
   let at = 0,
     found = [];
   const list = h('ul', { id: 'found', role: 'listbox', 'aria-label': 'Results' });
@@ -99,7 +99,7 @@ export async function openPalette() {
       : text;
   };
   const go = (thing) => {
-    dialog.close();
+    box.close();
     if (thing?.act) thing.act();
     else if (thing?.href) location.href = thing.href;
   };
@@ -109,7 +109,7 @@ export async function openPalette() {
       const text = t.text.toLowerCase();
       return text === word ? 0 : text.startsWith(word) ? 1 : 2;
     };
-    found = things
+    found = everything(known)
       .filter((t) => !word || `${t.text} ${t.also ?? ''}`.toLowerCase().includes(word))
       .sort((a, b) => score(a) - score(b))
       .slice(0, 40);
@@ -145,7 +145,12 @@ export async function openPalette() {
         return head ? [head, item] : [item];
       }),
     );
-    if (!found.length) put(list, h('li.h', {}, `Nothing is called “${ask.value}” on this cluster`));
+    const none = awaited
+      ? 'Looking…'
+      : isWhole
+        ? `Nothing is called “${ask.value}” on this cluster`
+        : 'Nothing found, but the cluster has not told all that it has';
+    if (!found.length) put(list, h('li.h', {}, none));
     pick();
   };
   const pick = () => {
@@ -159,7 +164,7 @@ export async function openPalette() {
     at = 0;
     draw();
   });
-  ask.addEventListener('keydown', (e) => {
+  ask.addEventListener('keydown', async (e) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key];
     if (step) {
       e.preventDefault();
@@ -168,15 +173,16 @@ export async function openPalette() {
     }
     if (e.key === 'Enter') {
       e.preventDefault();
-      go(found[at]);
+      if (!found.length) await loaded;
+      if (box.open) go(found[at]);
     }
   });
-  dialog = h(
+  const box = h(
     'dialog.palette',
     {
       'aria-label': 'Find anything',
-      onclick: (e) => e.target === dialog && dialog.close(),
-      onclose: () => dialog.remove(),
+      onclick: (e) => e.target === box && box.close(),
+      onclose: () => box.remove(),
     },
     h('div.ask', {}, icon('find'), ask, h('kbd', {}, 'Esc')),
     list,
@@ -188,9 +194,21 @@ export async function openPalette() {
       h('span', {}, h('kbd', {}, '?'), ' all keys'),
     ),
   );
-  document.body.append(dialog);
-  dialog.showModal();
+  dialog = box;
+  document.body.append(box);
+  box.showModal();
   ask.value = params.get('find') ?? '';
   draw();
   ask.focus();
+  const loaded = Promise.all(
+    SOURCES.map(async (what) => {
+      try {
+        known[what] = await get(`/api/${what}`);
+      } catch {
+        isWhole = false;
+      }
+      awaited--;
+      draw();
+    }),
+  );
 }

@@ -4,14 +4,13 @@ import { fmt } from './format.js';
 import { moldau, quote } from './commands.js';
 import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
-import { get, post } from './api.js';
+import { RETRY_MS, get, post, whyNot } from './api.js';
 import { params, remember } from './address.js';
 import { form, say, state } from './talk.js';
 import { life } from './life.js';
 import { line, text, whole } from './record.js';
 
 const PAGE = 200;
-const RETRY_MS = 3000;
 const KEPT_MAX = 5000;
 
 export function records(info) {
@@ -24,7 +23,10 @@ export function records(info) {
   let news = null,
     waiting = [],
     isLive = params.get('live') === '1',
-    asked = 0;
+    asked = 0,
+    retry;
+  /** What was typed and not written waits for the next try. */
+  let unsent;
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
@@ -49,6 +51,7 @@ export function records(info) {
 
   async function search() {
     const mine = ++asked;
+    clearTimeout(retry);
     hint([h('span.faint', { id: 'found', role: 'status' }, 'Reading…')]);
     $('where').removeAttribute('aria-invalid');
     try {
@@ -68,15 +71,26 @@ export function records(info) {
       if (mine !== asked) return;
       if (fault.status === 400) $('where').setAttribute('aria-invalid', 'true');
       hint([h('span', { id: 'found', role: 'status' }, fault.message)], true);
+      if (fault.status === 400) answered('news');
+      else broken(fault);
     }
+  }
+
+  /** What came during a break would be missing, so the list is read anew and not only followed again. */
+  function broken(fault) {
+    news?.close();
+    failed('news', fault);
+    clearTimeout(retry);
+    retry = setTimeout(search, RETRY_MS);
   }
 
   /** Goes on where the search before it came to. */
   async function further() {
+    const [mine, from] = [asked, next];
     const page = await get(`${path}/records?${query({ next })}`).catch((fault) =>
       say(fault.message),
     );
-    if (!page) return;
+    if (!page || mine !== asked || from !== next) return;
     found.push(...page.records);
     next = page.next ?? null;
     told(page);
@@ -212,20 +226,18 @@ export function records(info) {
   function follow() {
     news?.close();
     news = null;
+    clearTimeout(retry);
     if (until !== null) return answered('news');
-    const mine = new EventSource(`${path}/news?${query({})}`);
-    news = mine;
-    news.onopen = () => answered('news');
-    // What came during a break would be missing, so the list is read anew and not only followed again.
+    news = new EventSource(`${path}/news?${query({})}`);
+    let isOpen = false;
+    news.onopen = () => {
+      isOpen = true;
+      answered('news');
+    };
     news.onerror = () => {
-      mine.close();
-      failed('news');
-      const again = async () => {
-        if (news !== mine) return;
-        await search();
-        setTimeout(again, RETRY_MS);
-      };
-      setTimeout(again, RETRY_MS);
+      // Until now the list was up to date, however long ago its last record came.
+      if (isOpen) answered('news');
+      broken();
     };
     news.addEventListener('records', (event) => {
       waiting.unshift(...JSON.parse(event.data).records.reverse());
@@ -271,6 +283,7 @@ export function records(info) {
   async function send(draft = {}) {
     // Without the registry a record can still be sent as it is typed.
     const { subjects } = await get('/api/subjects').catch(() => ({ subjects: [] }));
+    if (document.querySelector('dialog[open]')) return;
     const schema = (part) => {
       const subject = `${topic}-${part}`;
       if (!subjects.some((each) => each.name === subject)) return null;
@@ -310,11 +323,13 @@ export function records(info) {
       };
       try {
         const sent = await post(`${path}/records`, { ...record, headers: named });
+        unsent = undefined;
         say(`Written to partition ${sent.partition}, offset ${sent.offset}`);
         if (!isLive) search();
       } catch (fault) {
-        if (fault.status === 400) send({ ...record, pairs: pairs().join(', '), refused: fault.message });
-        else say(fault.message);
+        unsent = { ...record, pairs: pairs().join(', ') };
+        if (fault.status === 400) send({ ...unsent, refused: fault.message });
+        else say(whyNot(fault), 8000);
       }
     };
     // The reason stands until something is typed or chosen.
@@ -366,7 +381,7 @@ export function records(info) {
   };
   $('newer').onclick = newer;
   $('live').onclick = () => setLive(!isLive);
-  $('send').onclick = () => send();
+  $('send').onclick = () => send(unsent);
   $('live').setAttribute('aria-pressed', String(isLive));
   put($('live'), wave(), 'Live');
   search();

@@ -2,7 +2,7 @@
 import { $, h, icon, put } from './dom.js';
 import { fmt, name } from './format.js';
 import { frame } from './shell.js';
-import { get, watch } from './api.js';
+import { RETRY_MS, get, mayPass, watch } from './api.js';
 import { moldau } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
@@ -94,11 +94,14 @@ async function show() {
   $('split').classList.toggle('open', !!current);
   if (!current) return put($('detail'), subjects && welcome());
   const query = new URLSearchParams({ name: current, version: params.get('version') ?? 'latest' });
-  const parts = await get(`/api/subject?${query}`).then(detail, (fault) => [
-    head(),
-    state({ title: 'This subject cannot be shown', text: fault.message }),
-  ]);
-  if (mine === asked) put($('detail'), parts);
+  try {
+    const found = await get(`/api/subject?${query}`);
+    if (mine === asked) put($('detail'), detail(found));
+  } catch (fault) {
+    if (mine !== asked) return;
+    put($('detail'), head(), state({ title: 'This subject cannot be shown', text: fault.message }));
+    if (mayPass(fault)) setTimeout(() => mine === asked && show(), RETRY_MS);
+  }
 }
 
 function detail({ versions, shown, before, isDeleted, level, mode }) {

@@ -1,6 +1,6 @@
 /* The settings of a topic, a group or a broker: what each is, where that comes from, and the way to change it. */
 import { h, put } from './dom.js';
-import { get } from './api.js';
+import { RETRY_MS, get, mayPass } from './api.js';
 import { params, remember } from './address.js';
 import { moldau, script } from './commands.js';
 import { redraw } from './rows.js';
@@ -15,7 +15,7 @@ const FROM = {
   default: ['default', 'span.faint'],
 };
 /** The broker that is asked may hear of a change a little after the one that made it. */
-const HEARSAY_MS = 1000;
+const HEARSAY_MS = [0, 1000, 3000, 10_000];
 
 const kafkaConfigs = (type, name) => (key, value) =>
   script(
@@ -88,9 +88,10 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
   });
   const which = h('div.seg', { role: 'group', 'aria-label': 'Which settings', hidden: !isLong }),
     rows = h('div.tbl', { id: 'conf' });
-  let found;
+  let found,
+    asked = 0;
 
-  const changed = () => (load(), setTimeout(load, HEARSAY_MS));
+  const changed = () => HEARSAY_MS.forEach((ms) => setTimeout(load, ms));
   const row = (each) =>
     h(
       'button.tr.is-link',
@@ -146,13 +147,18 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
   }
 
   async function load() {
+    const mine = ++asked;
     try {
-      found = await get(path());
+      const answer = await get(path());
+      if (mine !== asked) return;
+      found = answer;
       told?.(found);
       draw();
     } catch (fault) {
+      if (mine !== asked) return;
       found = null;
       put(rows, h('p.pad.bad', { role: 'alert' }, `Not shown: ${fault.message}`));
+      if (mayPass(fault)) setTimeout(() => mine === asked && load(), RETRY_MS);
     }
   }
   const label = h(

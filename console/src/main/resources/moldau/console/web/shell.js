@@ -19,10 +19,11 @@ const PAGES = [
 /** Behind by more than this is worth a colour. */
 export const LATE_MS = 60_000;
 
-async function leave() {
-  await post('/api/logout', {});
-  location.href = 'login';
-}
+const leave = () =>
+  post('/api/logout', {}).then(
+    () => (location.href = 'login'),
+    (fault) => say(`You are not logged out. ${fault.message}.`, 4000),
+  );
 
 /** Draws the frame. `told` is called with each new summary of the cluster. */
 export function frame(current, told = () => {}) {

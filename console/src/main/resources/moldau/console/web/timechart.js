@@ -131,6 +131,7 @@ export function explorable(box, range, label, chosen) {
     if (isDrag || e.pointerType !== 'touch') act();
   });
   box.onkeydown = (e) => {
+    if (!count) return;
     const move = {
       ArrowLeft: -1,
       ArrowRight: 1,

@@ -3,7 +3,7 @@ import { fmt, name } from './format.js';
 import { spark } from './charts.js';
 import { bones, virtual } from './table.js';
 import { LATE_MS, frame } from './shell.js';
-import { post, watch } from './api.js';
+import { post, watch, whyNot } from './api.js';
 import { moldau, script } from './commands.js';
 import { params, remember } from './address.js';
 import { copy, form, say, state } from './talk.js';
@@ -115,6 +115,7 @@ function row(i) {
 }
 
 function filter() {
+  if (!list) return;
   const word = $('q').value.trim().toLowerCase();
   const of = (t) => (by === 'keep' ? (t.policy === 'compact' ? -2 : Number(t.keepMs)) : t[by]);
   shown = topics
@@ -129,7 +130,7 @@ function filter() {
   $('none')?.remove();
   $('rows').hidden = !shown.length;
   if (!shown.length && word) nothing();
-  list?.update(shown.length);
+  list.update(shown.length);
 }
 
 function nothing() {
@@ -192,7 +193,7 @@ function plan() {
         await post(`/api/topics/${encodeURIComponent(t.name)}/delete`, {});
         chosen.delete(t.name);
       } catch (fault) {
-        say(`${t.name}: ${fault.message}`);
+        say(`${t.name}: ${whyNot(fault)}`);
       }
     }
     tools();
@@ -294,7 +295,7 @@ function create() {
       say(`${body.name} is there`);
       refresh();
     } catch (fault) {
-      say(fault.message);
+      say(whyNot(fault));
     }
   };
   form({
@@ -322,6 +323,7 @@ function draw(found) {
   $('empty')?.remove();
   if (!topics.length) {
     $('rows').hidden = true;
+    $('count').textContent = '';
     $('main').append(
       h(
         'div',
@@ -370,7 +372,7 @@ addEventListener('keydown', (e) => {
   }
   if (e.key === 'Enter' && hasMoved && shown[at] && !e.target.closest('a, button'))
     location.href = page(shown[at]);
-  if (e.key === 'x' && hasMoved) {
+  if (e.key === 'x' && hasMoved && shown[at]) {
     const t = shown[at].name;
     if (!chosen.delete(t)) chosen.add(t);
     tools();

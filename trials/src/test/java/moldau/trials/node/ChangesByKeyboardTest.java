@@ -36,12 +36,12 @@ class ChangesByKeyboardTest {
                 assertThrows(KafkaException.class, producer::commitTransaction);
             }
             assertEquals("" + 3 * DAY_MS, two.setting(TOPIC, "orders", "retention.ms"));
-            assertEquals("2097152", two.setting(BROKER, "2", "message.max.bytes"));
+            await("2097152", () -> two.setting(BROKER, "2", "message.max.bytes"));
             assertEquals("50000", two.setting(GROUP, "billing", "consumer.session.timeout.ms"));
             await(List.of(1, 2, 2), () -> two.replicas("orders").stream().map(List::size).toList());
-            assertEquals(List.of("<b>ann</b>"), two.apache.describeUserScramCredentials().users().get());
-            assertEquals(List.of("User:<b>ann</b> WRITE PREFIXED sales"),
-                    two.apache.describeAcls(AclBindingFilter.ANY).values().get().stream()
+            await(List.of("<b>ann</b>"), () -> two.apache.describeUserScramCredentials().users().get());
+            await(List.of("User:<b>ann</b> WRITE PREFIXED sales"),
+                    () -> two.apache.describeAcls(AclBindingFilter.ANY).values().get().stream()
                             .map(each -> each.entry().principal() + " " + each.entry().operation() + " "
                                     + each.pattern().patternType() + " " + each.pattern().name()).toList());
         }
