@@ -1,10 +1,11 @@
 /* Moving a group always shows where every partition would go before anything moves. */
-import { h } from './dom.js';
+import { h, put } from './dom.js';
 import { fmt } from './format.js';
 import { readTime, zoneName } from './zone.js';
 import { post, whyNot } from './api.js';
 import { moldau } from './commands.js';
-import { redraw, refocus } from './rows.js';
+import { counted } from './change.js';
+import { refocus } from './rows.js';
 import { copy, say } from './talk.js';
 
 const TYPING_MS = 400;
@@ -81,14 +82,15 @@ export function reset(g, running, done) {
   };
 
   function show() {
+    const focused = box.contains(document.activeElement) && document.activeElement.dataset.key;
     const sum = rows.reduce((all, p) => all + difference(p), 0n);
     const effect =
       wrong ||
       (!rows.length && 'Looking…') ||
       (sum < 0n
-        ? `${fmt.int(-sum)} records will be read a second time.`
+        ? `${counted(Number(-sum), 'record')} will be read a second time.`
         : sum > 0n
-          ? `${fmt.int(sum)} records will never be read by this group.`
+          ? `${counted(Number(sum), 'record')} will never be read by this group.`
           : 'Nothing changes.');
     const choice = (each) =>
       h(
@@ -100,7 +102,7 @@ export function reset(g, running, done) {
         },
         each,
       );
-    redraw(
+    put(
       box,
       h('h2', { id: 'reset-h' }, `Where should ${g.name} go on reading?`),
       h(
@@ -155,6 +157,7 @@ export function reset(g, running, done) {
         ),
       ),
     );
+    refocus(focused);
   }
   document.body.append(box);
   show();
