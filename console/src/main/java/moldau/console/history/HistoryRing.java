@@ -39,11 +39,17 @@ final class HistoryRing {
         return offset + (long) Math.floorMod(blockFromMs / blockMs(), blocks) * HistoryBlock.BYTES;
     }
 
-    /// @throws IOException if it is not on the disk; that is tried again with the next sample of its block
+    /// @throws IOException if it is not on the disk; that is tried again with each sample of its block, and with the
+    ///         first of the next
     void add(HistorySample sample) throws IOException {
         long fromMs = sample.atMs() - sample.atMs() % blockMs();
         HistoryBlock block = open;
         if (block == null || block.fromMs() != fromMs) {
+            try {
+                if (block != null && savedBytes < block.length()) save(block);
+            } catch (IOException _) {
+                // That is a gap then: only one block is kept in the heap.
+            }
             block = new HistoryBlock(fromMs, stepMs, bytes(fromMs), _ -> false, _ -> {});
             savedBytes = block.length();
         }
@@ -51,11 +57,16 @@ final class HistoryRing {
             open = block;
             block.add(sample);
         }
-        // Never synced: what a power cut takes is a gap, and the logs do not wait for it.
+        save(block);
+    }
+
+    /// Never synced: what a power cut takes is a gap, and the logs do not wait for it.
+    private void save(HistoryBlock block) throws IOException {
+        long place = place(block.fromMs());
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             // Somebody may have deleted the file.
-            if (out.length() < place(fromMs) + savedBytes) savedBytes = 0;
-            out.seek(place(fromMs) + savedBytes);
+            if (out.length() < place + savedBytes) savedBytes = 0;
+            out.seek(place + savedBytes);
             out.write(block.bytes(), savedBytes, block.length() - savedBytes);
             savedBytes = block.length();
         }

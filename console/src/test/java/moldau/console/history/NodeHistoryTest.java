@@ -153,4 +153,16 @@ class NodeHistoryTest {
 
         assertEquals(List.of(1.0, 2.0), written(BEGIN, 2, BEGIN));
     }
+
+    @Test
+    void alsoIfItWasTheLastOfItsBlock() throws IOException {
+        var history = new NodeHistory(data);
+        Path obstacle = Files.createDirectory(data.resolve(NodeHistory.FILE));
+        assertThrows(IOException.class, () -> history.add(written(BEGIN - STEP_MS, 1)));
+
+        Files.delete(obstacle);
+        history.add(written(BEGIN, 2));
+
+        assertEquals(List.of(1.0, 2.0), written(BEGIN - STEP_MS, 2, BEGIN));
+    }
 }
