@@ -167,7 +167,7 @@ public final class Candidate {
                     ? "'" + subject + "' is in the mode IMPORT, in which a schema brings its id"
                     : "a schema brings its id only in the mode IMPORT");
         }
-        if (subjects.size() + sent.text().length() > SIZE_MAX) {
+        if (subjects.size() + sent.size() > SIZE_MAX) {
             throw new RegistryError(RegistryError.TOO_LARGE, "the registry holds " + (SIZE_MAX >> 20)
                     + " MB of schemas and no more: delete some permanently");
         }
@@ -182,11 +182,19 @@ public final class Candidate {
 
     private static void checkName(String subject) {
         boolean isName = !SubjectNames.bare(subject).isEmpty() && subject.length() <= SUBJECT_CHARS_MAX
-                && !subject.startsWith(SubjectNames.ANY_CONTEXT) && subject.chars().noneMatch(Character::isISOControl);
+                && !subject.startsWith(SubjectNames.ANY_CONTEXT)
+                && subject.codePoints().allMatch(Candidate::isPrintable)
+                // Else the topic would give it back as another subject, whose versions it would overwrite.
+                && subject.equals(SubjectNames.in(SubjectNames.USUAL_CONTEXT, subject));
         if (isName) return;
         throw new RegistryError(RegistryError.INVALID_SUBJECT,
                 "'" + Printable.of(subject) + "' is no name of a subject:"
-                + " that has 1 to " + SUBJECT_CHARS_MAX + " characters that can be printed");
+                + " that has 1 to " + SUBJECT_CHARS_MAX + " characters that can be printed, and one context at most");
+    }
+
+    /// Half of a surrogate pair does not outlive UTF-8.
+    private static boolean isPrintable(int point) {
+        return !Character.isISOControl(point) && Character.getType(point) != Character.SURROGATE;
     }
 
     private SubjectVersion judged(int version, int next) {

@@ -45,6 +45,14 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         return object;
     }
 
+    /// About as many characters as it holds: metadata, rules and references may be far longer than the text.
+    public long size() {
+        long size = text.length();
+        for (Use each : references) size += each.name.length() + each.subject.length();
+        return size + (metadata == null ? 0 : metadata.toString().length())
+                + (ruleSet == null ? 0 : ruleSet.toString().length());
+    }
+
     public SchemaDefinition withText(String other) {
         return new SchemaDefinition(type, other, references, metadata, ruleSet);
     }

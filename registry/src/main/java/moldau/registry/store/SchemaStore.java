@@ -85,18 +85,30 @@ public final class SchemaStore {
             if (place == null) return read = Read.NOTHING;
             long end = log.offset(Admin.LATEST);
             boolean isSameLog = read.place != null && read.place.topicId().equals(place.topicId()) && read.end <= end;
-            long next = isSameLog ? read.end : log.offset(Admin.EARLIEST);
-            var records = new ArrayList<SchemaRecord>();
-            while (next < end) {
-                SchemaLog.Stretch stretch = log.read(place, next);
-                if (stretch.next() == next) throw new Unreachable("the leader of " + TOPIC + " has changed");
-                records.addAll(stretch.records());
-                next = stretch.next();
+            if (isSameLog) {
+                SchemaLog.Stretch news = stretch(place, read.end, end);
+                // Where compaction has been since the last reading, it may have taken a deletion and its tombstone.
+                if (news.records().size() == news.next() - read.end) {
+                    return read = new Read(place, news.next(), read.subjects.with(news.records()));
+                }
             }
-            return read = new Read(place, next, (isSameLog ? read.subjects : Subjects.NONE).with(records));
+            SchemaLog.Stretch all = stretch(place, log.offset(Admin.EARLIEST), end);
+            return read = new Read(place, all.next(), Subjects.NONE.with(all.records()));
         } finally {
             reading.unlock();
         }
+    }
+
+    private SchemaLog.Stretch stretch(SchemaLog.Place place, long from, long end) {
+        var records = new ArrayList<SchemaRecord>();
+        long next = from;
+        while (next < end) {
+            SchemaLog.Stretch stretch = log.read(place, next);
+            if (stretch.next() == next) throw new Unreachable("the leader of " + TOPIC + " has changed");
+            records.addAll(stretch.records());
+            next = stretch.next();
+        }
+        return new SchemaLog.Stretch(records, next);
     }
 
     /// Writes what is decided on the subjects as they are then. The topic is made with the first record.

@@ -60,7 +60,7 @@ public final class Subjects {
         }
         next.all().forEach(each -> {
             next.byId.computeIfAbsent(new Id(each.context(), each.id()), _ -> new ArrayList<>(1)).add(each);
-            next.size += each.definition().text().length();
+            next.size += each.subject().length() + each.definition().size();
         });
         return next;
     }
@@ -208,7 +208,7 @@ public final class Subjects {
         return modes.get(scope);
     }
 
-    /// Characters of all schemas.
+    /// Characters of all versions.
     public long size() {
         return size;
     }
