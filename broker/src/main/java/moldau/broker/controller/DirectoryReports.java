@@ -72,7 +72,13 @@ public final class DirectoryReports implements Component {
         tell();
     }
 
-    /// The partition's [Partition#toldDirectory] is another one.
+    /// A log that is slow to open comes after the change that asked for it, and joins no ISR before it is reported.
+    @Override
+    public void follows(Partition partition) {
+        look(partition);
+    }
+
+    /// The partition's [Partition#toldDirectory] may be another one than the metadata names.
     public void look(Partition partition) {
         ClusterImage image = shard.image();
         if (image.metadataVersion() < Features.METADATA_3_7_IV2) return;

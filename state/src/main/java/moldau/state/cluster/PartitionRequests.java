@@ -51,6 +51,9 @@ final class PartitionRequests {
         Ids isr = isr(asked);
         short refusal = check(leader, partition, asked, isr);
         if (refusal != Errors.NONE) return refused(refusal);
+        // Its copy would count towards acknowledgements, and yet it could not be elected. The leader asks again.
+        boolean joinsUnplaced = !isr.without(partition.isr()).where(it -> !scene.isOnline(partition, it)).isEmpty();
+        if (joinsUnplaced) return refused(Errors.INELIGIBLE_REPLICA);
         var wanted = PartitionChange.Wanted.unchanged(partition)
                 .withIsr(isr)
                 .withLeaderRecoveryState(asked.leaderRecoveryState());
@@ -152,10 +155,13 @@ final class PartitionRequests {
         int at = partition.replicas().indexOf(broker);
         if (at < 0) return Errors.NOT_LEADER_OR_FOLLOWER;
         if (partition.directories().get(at).equals(directory)) return Errors.NONE;
-        scene.change(topic, index, PartitionChange.Wanted.unchanged(partition)
-                .withMoved(new PartitionChange.Moved(broker, directory)),
-                scene.image()::isActive, records);
+        var wanted = PartitionChange.Wanted.unchanged(partition)
+                .withMoved(new PartitionChange.Moved(broker, directory));
         boolean isOnline = scene.image().broker(broker).isOnline(directory);
+        // What made it eligible lay in the directory that is gone, however cleanly its broker stopped.
+        boolean isMadeAnew = isOnline && !scene.isOnline(partition, broker);
+        if (isMadeAnew && partition.elr().has(broker)) wanted = wanted.withStoppedUncleanly(Ids.of(broker));
+        scene.change(topic, index, wanted, scene.image()::isActive, records);
         if (!isOnline) new Elections(scene, records).withoutReplica(topic, index, broker);
         return Errors.NONE;
     }

@@ -62,7 +62,8 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
                 mayLead, minIsr(topic), image.isElrEnabled(), image.metadataVersion(), this::directory);
     }
 
-    private boolean isOnline(PartitionImage partition, int broker) {
+    /// Whether the directory that the metadata names for this replica is one that its broker has.
+    boolean isOnline(PartitionImage partition, int broker) {
         BrokerImage registered = image.broker(broker);
         Uuid directory = partition.directory(broker);
         return registered != null && directory != null && registered.isOnline(directory);

@@ -291,6 +291,53 @@ class BrokerLifeTest {
     }
 
     @Test
+    void aReplicaOnANewDiskIsInSyncOnlyOnceItCouldBeElected() {
+        Uuid fresh = new Uuid(77, 5000);
+        stage.start(1, 2);
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        stage.pass(5_000);
+        stage.heartbeat(stage.beat(1));
+        stage.pass(5_000);
+        stage.register(Stage.registration(2, 2).withLogDirs(List.of(fresh)));
+        stage.heartbeat(stage.beat(2));
+
+        assertEquals(Errors.INELIGIBLE_REPLICA, propose(1, 2));
+        assertEquals(Ids.of(1), stage.partition("a", 0).isr());
+
+        stage.ask(it -> it.assignReplicasToDirs(Requests.assign(stage.image(), 2, fresh, "a", 0)));
+        assertEquals(Errors.NONE, propose(1, 2));
+        stage.heartbeat(stage.beat(1).withWantFence(true));
+
+        assertEquals(2, stage.partition("a", 0).leader());
+    }
+
+    private short propose(int... isr) {
+        return stage.ask(it -> it.alterPartition(Requests.isr(stage.image(), "a", 0, isr)))
+                .topics().getFirst().partitions().getFirst().errorCode();
+    }
+
+    @Test
+    void aReplicaThatIsMadeAnewAfterACleanStopIsNoLongerEligible() {
+        Uuid other = new Uuid(77, 5000);
+        stage.start(1, 2);
+        stage.ask(it -> it.incrementalAlterConfigs(Requests.set(ConfigResource.ALL_BROKERS, Scene.MIN_ISR, "2")));
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        stage.heartbeat(stage.beat(1).withWantFence(true));
+        stage.heartbeat(stage.beat(2).withWantFence(true));
+        stage.pass(60_000);
+        stage.register(Stage.registration(1, 2).withLogDirs(List.of(other))
+                .withPreviousBrokerEpoch(stage.image().broker(1).epoch()));
+        assertEquals(Ids.of(1, 2), stage.partition("a", 0).elr());
+
+        stage.ask(it -> it.assignReplicasToDirs(Requests.assign(stage.image(), 1, other, "a", 0)));
+        stage.heartbeat(stage.beat(1));
+        assertEquals(PartitionImage.NO_LEADER, stage.partition("a", 0).leader(), "its log is empty");
+
+        stage.heartbeat(stage.beat(2));
+        assertEquals(2, stage.partition("a", 0).leader());
+    }
+
+    @Test
     void cordonedDirectoriesTakeNoNewReplicas() {
         stage.start(1);
 

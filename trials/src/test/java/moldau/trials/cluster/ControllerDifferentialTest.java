@@ -273,6 +273,8 @@ class ControllerDifferentialTest {
             // We differ on purpose: an only replica is elected when its directory is reported.
             PartitionImage partition = topic.partition(index);
             if (partition != null && !partition.hasLeader() && partition.replicas().equals(Ids.of(id))) return;
+            // And one whose directory is gone is no longer eligible.
+            if (partition != null && partition.elr().has(id) && isUnplaced(partition, id)) return;
             both.what = request.toString();
             int from = both.end();
             Object theirs = both.theirs(it -> it.assignReplicasToDirs(ApacheController.context(),
@@ -280,6 +282,11 @@ class ControllerDifferentialTest {
                     Api.ASSIGN_REPLICAS_TO_DIRS, 0);
             AssignReplicasToDirsResponse ours = both.ours(it -> it.assignReplicasToDirs(request));
             both.compare(from, theirs, theirs instanceof Short ? ours.errorCode() : ours);
+        }
+
+        private boolean isUnplaced(PartitionImage partition, int id) {
+            BrokerImage broker = both.image().broker(id);
+            return broker != null && partition.replicas().has(id) && !broker.isOnline(partition.directory(id));
         }
 
         // Topics.
@@ -390,6 +397,8 @@ class ControllerDifferentialTest {
             for (int i = 0; i < partition.replicas().size(); i++) {
                 int id = partition.replicas().get(i);
                 if (id != leader && random.nextInt(4) == 0) continue;
+                // We differ on purpose: such a replica does not join.
+                if (!partition.isr().has(id) && isUnplaced(partition, id)) continue;
                 BrokerImage broker = both.image().broker(id);
                 long epoch = broker == null || random.nextInt(3) == 0 ? -1 : broker.epoch();
                 if (random.nextInt(20) == 0) epoch--;
