@@ -70,8 +70,7 @@ public final class DeadLetterSender implements Component {
 
     /// @param sent gets the last offset that is done with
     private record Parcel(
-            Partition source, int leaderEpoch, String group, ShareGroupConfigs.Terms terms, StateBatch dead,
-            LongConsumer sent) {
+            Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, LongConsumer sent) {
         String topic() {
             return terms.deadLetterTopic();
         }
@@ -87,16 +86,20 @@ public final class DeadLetterSender implements Component {
         this.troubles = new Seldom(shard.clock());
     }
 
-    /// Sends the letters of the first of `dead`, as many as fit into one batch.
+    /// Tries once to send the letters of the first of `dead`, as many as fit into one batch. Trying again is up to the
+    /// caller, who knows whether the letters are still wanted, and where.
     ///
-    /// @param sent gets the last offset that is done with, later; nothing if we lead `source` no more
+    /// @param sent gets the last offset that is done with, later; after a pause the one before `dead`, if none is;
+    ///     perhaps nothing if we lead `source` no more
     void send(Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, LongConsumer sent) {
-        var parcel = new Parcel(source, source.leaderEpoch(), group, terms, dead, sent);
-        shard.loop().insist(() -> send(parcel));
+        var parcel = new Parcel(source, group, terms, dead, sent);
+        int leaderEpoch = source.leaderEpoch();
+        shard.loop().insist(() -> {
+            if (!isStopped && source.leaderEpoch() == leaderEpoch) send(parcel);
+        });
     }
 
     private void send(Parcel parcel) {
-        if (isStopped || parcel.source.leaderEpoch() != parcel.leaderEpoch) return;
         ConfigLayers layers = configs.layers(shard.image());
         String prefix = layers.effective().get(ShareGroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
         TopicImage topic = shard.image().topic(parcel.topic());
@@ -296,7 +299,7 @@ public final class DeadLetterSender implements Component {
             LOG.warn("Dead letters of share group {} wait for topic {}: {}",
                     Printable.escape(parcel.group), Printable.escape(parcel.topic()), Errors.message(error));
         }
-        shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> send(parcel));
+        shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> parcel.sent.accept(parcel.dead.first() - 1));
     }
 
     private void drop(Parcel parcel, String why) {

@@ -18,7 +18,7 @@ import moldau.wire.batch.Batches;
 /// Shows an acquisition the batches of a log, and keeps those of which it takes records. The log is read in pieces
 /// that grow, so that a member who wants ten records does not cost a megabyte.
 ///
-/// Markers and aborted batches are passed over here: nobody has to acknowledge them, and none becomes a dead letter.
+/// Aborted batches are passed over here: nobody has to acknowledge them, and none becomes a dead letter.
 final class DeliveryReader {
     private static final int PIECE_BYTES_MIN = 16 << 10;
     private static final int PIECE_BYTES_MAX = 1 << 20;
@@ -103,7 +103,7 @@ final class DeliveryReader {
             if (batch.lastOffset() >= upTo || batch.baseOffset() > next && !batch.isIntact()) {
                 throw new Malformed("a batch up to offset " + batch.lastOffset());
             }
-            if (batch.isControl() || batch.recordCount() == 0 || isAborted(batch, aborted)) {
+            if (batch.recordCount() == 0 || !batch.isControl() && isAborted(batch, aborted)) {
                 if (!batch.isIntact()) throw new Malformed("a damaged batch at " + batch.baseOffset());
                 acquisition.pass(batch.lastOffset());
             } else if (batch.size() > bytesMax - keptBytes && !(isFirst && kept.isEmpty())) {
@@ -111,13 +111,18 @@ final class DeliveryReader {
             } else if (!batch.isIntact()) {
                 // A member would reject it for good, while another replica may still mend it.
                 throw new Malformed("a damaged batch at " + batch.baseOffset());
-            } else if (acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset(),
-                    traits.scheduling().readsRecords() ? traits.of(batch, next) : List.of())) {
+            } else if (offer(batch, next)) {
                 kept.add(bytes.slice(batch.position(), batch.size()));
                 keptBytes += batch.size();
             }
         }
         return true;
+    }
+
+    private boolean offer(Batch batch, long next) {
+        if (batch.isControl()) return acquisition.offerMarker(batch.lastOffset());
+        return acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset(),
+                traits.scheduling().readsRecords() ? traits.of(batch, next) : List.of());
     }
 
     private static boolean isAborted(Batch batch, List<AbortedTransaction> aborted) {

@@ -242,8 +242,8 @@ final class HostedShare {
         List<Consumer<Objection>> waiting = unwritten;
         unwritten = new ArrayList<>();
         if (!machine.hasChanged()) {
-            for (Consumer<Objection> each : waiting) each.accept(null);
             sendLetters(dead);
+            for (Consumer<Objection> each : waiting) each.accept(null);
             return;
         }
         isWriting = true;
@@ -251,8 +251,8 @@ final class HostedShare {
             isWriting = false;
             Objection objection = written.isRefusal() ? objection(written) : null;
             if (objection != null) end(objection.error());
-            for (Consumer<Objection> each : waiting) each.accept(objection);
             sendLetters(dead);
+            for (Consumer<Objection> each : waiting) each.accept(objection);
             flush();
         });
     }
@@ -263,7 +263,7 @@ final class HostedShare {
         means.deadLetters().send(partition, key.group(), terms(), dead, last -> {
             isSendingLetters = false;
             if (isEnded) return;
-            machine.archived(dead.first(), last);
+            if (last >= dead.first()) machine.archived(dead.first(), last);
             changed();
         });
     }

@@ -70,6 +70,16 @@ public final class Acquisition {
         return count > before;
     }
 
+    /// The log's next batch is the marker of a transaction. The member gets it, as from Kafka, and calls it a gap. One
+    /// that comes back is passed over, so none reaches the limit of deliveries and becomes a dead letter.
+    ///
+    /// @return whether the member gets it
+    public boolean offerMarker(long offset) {
+        if (offset >= partition.end() && !rules.scheduling().readsRecords()) return offer(offset, offset, List.of());
+        pass(offset);
+        return false;
+    }
+
     private long wanted() {
         return demand.isExact() ? demand.recordsMax() - count : Integer.MAX_VALUE;
     }

@@ -9,7 +9,9 @@ import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
 import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HexFormat;
 
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
@@ -60,6 +62,35 @@ final class SharePartitionTest {
         assertEquals(50_000, partition.nextOffset(rules));
         partition.expire(rules, 5_000);
         assertEquals(0, partition.nextOffset(rules));
+    }
+
+    @Test
+    void whatIsStoredStaysSmallBehindARecordThatWaits() {
+        ShareProgress stored = ShareProgress.startingAt(0);
+        for (long at = 1; at <= 1_000; at++) {
+            var state = at % 2 == 0 ? DeliveryState.ARCHIVED : DeliveryState.ACKNOWLEDGED;
+            var done = new StateBatch(at, at, at == 500 ? DeliveryState.AVAILABLE : state, 1 + (int) (at % 3));
+            if (at != 700) stored = stored.with(new ShareProgress(0, ShareProgress.UNKNOWN, List.of(done)));
+            assertTrue(stored.batches().size() <= ShareProgress.BATCHES_APART_MAX, "at " + at);
+        }
+
+        assertEquals(3, stored.lag(1_001));
+        var successor = new SharePartition(stored);
+        assertEquals(List.of(0L, 500L, 700L), LongStream.rangeClosed(0, 1_000)
+                .filter(at -> !successor.stateOf(at).isFinished()).boxed().toList());
+    }
+
+    @Test
+    void aMarkerIsHandedOutOnceAndNeverBecomesADeadLetter() {
+        var rules = new DeliveryRules(30_000, 2, 100, true, true, Scheduling.NONE);
+        var demand = new Acquisition.Demand("m", 10, false, 10);
+
+        assertTrue(new Acquisition(partition, rules, demand, 0).offerMarker(0));
+        partition.releaseAll("m", rules, 0);
+        assertFalse(new Acquisition(partition, rules, demand, 0).offerMarker(0));
+
+        assertEquals(1, partition.start());
+        assertNull(partition.nextDeadLetters(10));
     }
 
     @Test

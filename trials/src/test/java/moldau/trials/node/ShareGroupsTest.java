@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -50,7 +51,8 @@ class ShareGroupsTest {
     @BeforeAll
     static void start() {
         node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "3", "moldau.loops", "2",
-                "group.share.min.record.lock.duration.ms", "1000", "transaction.state.log.num.partitions", "1"));
+                "group.share.min.record.lock.duration.ms", "1000", "transaction.state.log.num.partitions", "1",
+                "errors.deadletterqueue.auto.create.topics.enable", "true", "default.replication.factor", "2"));
         admin = Admin.create(Map.of("bootstrap.servers", node.address()));
     }
 
@@ -94,6 +96,26 @@ class ShareGroupsTest {
         assertEquals(List.of("bad 1 1", "stubborn 2 2"), letters);
         while (progress("jobs").startOffset() < 3) Thread.sleep(10);
         assertEquals(Optional.of(0L), progress("jobs").lag());
+    }
+
+    @Test
+    void deadLettersThatWaitGoToTheTopicThatTheGroupNamesInstead() throws Exception {
+        // One node cannot make this topic with two replicas, so its letters wait.
+        create("stuck", 1, "errors.deadletterqueue.topic.name=dlq.never");
+        admin.createTopics(List.of(new NewTopic("dlq.instead", 1, (short) 1)
+                .configs(Map.of("errors.deadletterqueue.group.enable", "true")))).all().get();
+        send("stuck", "bad");
+        try (var worker = worker("stuck")) {
+            worker.acknowledge(take(worker).getFirst(), AcknowledgeType.REJECT);
+            worker.commitSync();
+        }
+        assertEquals(0, progress("stuck").startOffset());
+
+        set("stuck", "errors.deadletterqueue.topic.name=dlq.instead");
+
+        while (progress("stuck").startOffset() < 1) Thread.sleep(10);
+        var letters = new TopicPartition("dlq.instead", 0);
+        assertEquals(1, admin.listOffsets(Map.of(letters, OffsetSpec.latest())).all().get().get(letters).offset());
     }
 
     @Test
@@ -214,11 +236,15 @@ class ShareGroupsTest {
 
     /// A topic, and a group of the same name that begins at its first record.
     private static void create(String name, int partitions, String... settings) throws Exception {
-        var changes = Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
-                .map(text -> text.split("="))
+        set(name, Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
+                .toArray(String[]::new));
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
+    }
+
+    private static void set(String name, String... settings) throws Exception {
+        var changes = Stream.of(settings).map(text -> text.split("="))
                 .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET)).toList();
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes)).all().get();
-        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
     }
 
     private static void send(String topic, String... values) {
