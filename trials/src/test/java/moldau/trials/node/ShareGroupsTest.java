@@ -205,6 +205,21 @@ class ShareGroupsTest {
             while (progress("bills").startOffset() < 6) worker.poll(Duration.ofMillis(50));
         }
         assertEquals(List.of("one#1", "two#1"), seen);
+
+        // Our client, one offset at a time: so it gets answers with nothing but a marker.
+        set("ours", "share.auto.offset.reset=earliest", "share.isolation.level=read_committed");
+        var text = new moldau.client.common.serialization.StringDeserializer();
+        var ours = new ArrayList<String>();
+        try (var worker = new moldau.client.consumer.KafkaShareConsumer<>(Map.<String, Object>of(
+                "bootstrap.servers", node.address(), "group.id", "ours", "fetch.max.wait.ms", 50,
+                "share.acquire.mode", "record_limit", "max.poll.records", 1), text, text)) {
+            worker.subscribe(List.of("bills"));
+            for (SharePartitionOffsetInfo at = null; at == null || at.startOffset() < 6; ) {
+                worker.poll(Duration.ofMillis(50)).forEach(each -> ours.add(each.value()));
+                at = progress("ours", "bills");
+            }
+        }
+        assertEquals(List.of("one", "two"), ours);
     }
 
     @Test
@@ -277,7 +292,11 @@ class ShareGroupsTest {
     }
 
     private static SharePartitionOffsetInfo progress(String name) throws Exception {
-        return admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()))
-                .partitionsToOffsetInfo(name).get().get(new TopicPartition(name, 0));
+        return progress(name, name);
+    }
+
+    private static SharePartitionOffsetInfo progress(String group, String topic) throws Exception {
+        return admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(group).get().get(new TopicPartition(topic, 0));
     }
 }
