@@ -189,13 +189,19 @@ public final class StreamsSettings {
     public static final Setting<Long> MOLDAU_SNAPSHOT_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.snapshot.bytes.per.second", 256L << 20).atLeast(-1).low()
                     .note("What an instance sends of snapshots, to all others together; -1: no limit."));
+    public static final Setting<String> MOLDAU_SNAPSHOT_DIR =
+            TABLE.add(ofString("moldau.snapshot.dir", "").low()
+                    .note("A folder that all instances reach, for snapshots that outlive them; empty: none."));
     public static final Setting<String> MOLDAU_SNAPSHOT_HOST =
             TABLE.add(ofString("moldau.snapshot.host", "").low()
                     .note("The address at which other instances get snapshots; empty: all of this machine."));
+    public static final Setting<Long> MOLDAU_SNAPSHOT_INTERVAL_MS =
+            TABLE.add(ofLong("moldau.snapshot.interval.ms", 600_000).atLeast(100).low()
+                    .note("How often a running task puts a snapshot into moldau.snapshot.dir."));
     public static final Setting<Integer> MOLDAU_SNAPSHOT_PORT =
             TABLE.add(ofInt("moldau.snapshot.port", -1).between(-1, 65_535)
                     .note("The port at which other instances get snapshots of stores; 0: any; -1: this instance "
-                            + "neither gives nor takes any."));
+                            + "neither gives any to others nor takes theirs."));
     public static final Setting<Integer> NUM_STANDBY_REPLICAS =
             TABLE.add(ofInt(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 0).high()
                     .note("How many copies of each store other instances keep."));

@@ -2,11 +2,14 @@ package moldau.trials.streams;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +25,12 @@ import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.common.config.ConfigException;
+import moldau.streams.CloseOptions;
 import moldau.streams.KafkaStreams;
 import moldau.streams.TaskMetadata;
+import moldau.streams.engine.snapshot.ArchivedSnapshot;
+import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
@@ -166,6 +173,58 @@ class MovingStateTest {
                         .stream().filter(each -> each.offsetLag() < 10).count() >= 2);
                 assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
             }
+        }
+    }
+
+    @Test
+    void stateOutlivesAllInstancesInAFolderWhileItsChangelogRemembersDeletions() throws Exception {
+        Path shared = home.resolve("shared");
+        String[] settings = {"moldau.snapshot.port=-1", "moldau.snapshot.dir=" + shared,
+            "moldau.snapshot.interval.ms=100"};
+        String said = assertThrows(ConfigException.class, () -> instance("none", settings)).getMessage();
+        assertTrue(said.contains("no such folder"), said);
+        Files.createDirectories(shared);
+        write();
+        try (KafkaStreams one = instance("one", settings)) {
+            mustHaveCountedOnce();
+            Lab.until("archived", () -> isArchived(new SnapshotArchive(shared.resolve("moving"), -1)));
+            leave(one);
+        }
+        write();
+        try (KafkaStreams two = instance("two", settings)) {
+            mustHaveCountedOnce();
+            assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
+            leave(two);
+        }
+        lab.admin().alterConfigs(Admin.TOPIC, CHANGELOG,
+                List.of(new Admin.ConfigOp("delete.retention.ms", Admin.ConfigOp.SET, "1")));
+        Lab.until("set", () -> lab.admin().configs(Admin.TOPIC, CHANGELOG, List.of("delete.retention.ms")).getFirst()
+                .value().equals("1"));
+        write();
+        try (KafkaStreams _ = instance("three", settings)) {
+            mustHaveCountedOnce();
+            assertTrue(replayed.sum() >= KEYS, "a snapshot was taken that may have deleted keys");
+        }
+    }
+
+    private static void leave(KafkaStreams streams) {
+        streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+    }
+
+    /// Whether the latest snapshots have all of their changelogs, which end with the marker of a transaction.
+    private boolean isArchived(SnapshotArchive archive) {
+        var ends = lab.admin().offsets(IntStream.range(0, 4).mapToObj(each -> new TopicPartition(CHANGELOG, each))
+                .toList(), Admin.LATEST);
+        try {
+            for (TopicPartition each : ends.keySet()) {
+                List<ArchivedSnapshot> all = archive.of(new TaskId(0, each.partition()));
+                if (all.isEmpty() || all.getFirst().offer().stores().getFirst().offset() < ends.get(each) - 2) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

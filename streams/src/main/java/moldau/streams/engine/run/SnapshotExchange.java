@@ -1,5 +1,6 @@
 package moldau.streams.engine.run;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.snapshot.MemberKey;
+import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.snapshot.SnapshotServer;
 import moldau.streams.engine.snapshot.SnapshotSource;
@@ -29,8 +31,9 @@ import moldau.streams.state.HostInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An instance's part in copying state, if the program wants it: `moldau.snapshot.port`. It gives snapshots of its
-/// tasks, and fetches them for tasks that come to it, whichever of its threads is to have them by then.
+/// An instance's part in copying state, if the program wants it: `moldau.snapshot.port` or `moldau.snapshot.dir`. It
+/// gives snapshots of its tasks, and fetches them for tasks that come to it, whichever of its threads is to have them
+/// by then.
 final class SnapshotExchange implements SnapshotSource {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotExchange.class);
     private static final int FETCHES_MAX = 2;
@@ -54,8 +57,12 @@ final class SnapshotExchange implements SnapshotSource {
     private final Map<TaskId, Long> installedAtMs = new HashMap<>();
     private final Map<TaskId, Future<?>> syncs = new HashMap<>();
     private Supplier<List<OpenTask>> open;
-    /// Null, as are the key and the server, if there are no snapshots.
+    /// Null if there are no snapshots.
     private ExecutorService threads;
+    /// Null, as is the work on it, without a folder.
+    private SnapshotArchive archive;
+    private Future<?> archiving;
+    /// Null, as is the server, without a port.
     private MemberKey key;
     private SnapshotServer server;
     private String address = "";
@@ -66,21 +73,44 @@ final class SnapshotExchange implements SnapshotSource {
         this.peers = new SnapshotPeers(application);
     }
 
-    /// Takes the port, before any thread starts. Without the setting, or without state on disk, it does nothing.
+    /// Before any thread starts. Without either setting, or without state on disk, it does nothing.
     ///
     /// @param open what the threads have now
     void start(Supplier<List<OpenTask>> open) {
         Settings settings = application.config().settings();
         int port = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_PORT);
-        if (port < 0 || !application.directory().isKept()) return;
+        String shared = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_DIR);
+        if (port < 0 && shared.isEmpty() || !application.directory().isKept()) return;
         this.open = open;
-        String host = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_HOST);
-        InetSocketAddress bound = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         long bytesPerSecond = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_BYTES_PER_SECOND);
         if (bytesPerSecond == 0) {
             throw new ConfigException(StreamsSettings.MOLDAU_SNAPSHOT_BYTES_PER_SECOND.key(), 0,
                     "no snapshot would ever arrive: give a rate, or -1 for no limit");
         }
+        String name = application.clientId() + "-snapshots";
+        if (!shared.isEmpty()) archive = new SnapshotArchive(archivePath(shared), bytesPerSecond);
+        if (port >= 0) serve(name, port, bytesPerSecond);
+        threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name(name + "-", 1).factory());
+        if (archive != null) archiving = threads.submit(new SnapshotArchiver(application, this, open));
+    }
+
+    /// The folder is not made: one that is missing is more likely a volume that is not mounted.
+    private Path archivePath(String shared) {
+        String key = StreamsSettings.MOLDAU_SNAPSHOT_DIR.key();
+        if (!new File(shared).isDirectory()) {
+            throw new ConfigException(key, shared, "there is no such folder: make it, or mount the volume or bucket");
+        }
+        Path path = Path.of(shared, application.id()).toAbsolutePath().normalize();
+        if (path.startsWith(application.directory().path().toAbsolutePath().normalize())) {
+            throw new ConfigException(key, shared, "it would be lost with the state directory: name another folder");
+        }
+        return path;
+    }
+
+    private void serve(String name, int port, long bytesPerSecond) {
+        Settings settings = application.config().settings();
+        String host = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_HOST);
+        InetSocketAddress bound = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         key = new MemberKey();
         try {
             server = new SnapshotServer(bound, key, wantsPrivacy(), bytesPerSecond);
@@ -92,8 +122,6 @@ final class SnapshotExchange implements SnapshotSource {
         HostInfo named = HostInfo.buildFromEndpoint(settings.get(StreamsSettings.APPLICATION_SERVER));
         String told = !bound.getAddress().isAnyLocalAddress() ? host : named == null ? "" : named.host();
         address = told + ":" + server.port();
-        String name = application.clientId() + "-snapshots";
-        threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name(name + "-", 1).factory());
         server.serve(name, this, folder);
     }
 
@@ -119,8 +147,14 @@ final class SnapshotExchange implements SnapshotSource {
         return folder;
     }
 
-    SnapshotPeers peers() {
-        return peers;
+    /// The instances that may be asked for a snapshot of the task.
+    List<SnapshotPeers.Peer> holders(TaskId task) throws InterruptedException {
+        return server == null ? List.of() : peers.holders(task);
+    }
+
+    /// Null if there is none.
+    SnapshotArchive archive() {
+        return archive;
     }
 
     Semaphore turns() {
@@ -166,7 +200,7 @@ final class SnapshotExchange implements SnapshotSource {
     ///
     /// @param changelogs by store
     Outcome bring(TaskId task, Map<String, TopicPartition> changelogs) {
-        if (server == null || changelogs.isEmpty()) return Outcome.NONE;
+        if (threads == null || changelogs.isEmpty()) return Outcome.NONE;
         SnapshotJob job = finished(task, changelogs);
         if (job == null) return isFetching(task) ? Outcome.UNDER_WAY : Outcome.NONE;
         if (job.fetched() == null) return Outcome.NONE;
@@ -236,11 +270,12 @@ final class SnapshotExchange implements SnapshotSource {
 
     /// Waits until the snapshots that were put in place are on the disk.
     void close() {
-        if (server == null) return;
+        if (threads == null) return;
         synchronized (this) {
             jobs.values().forEach(SnapshotJob::cancel);
         }
-        server.close();
+        if (server != null) server.close();
+        if (archiving != null) archiving.cancel(true);
         threads.close();
         try {
             folder.close();

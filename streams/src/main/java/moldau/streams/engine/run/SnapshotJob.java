@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,8 +16,11 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.common.config.TopicConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.run.SnapshotPeers.Peer;
+import moldau.streams.engine.snapshot.ArchivedSnapshot;
+import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFetch;
 import moldau.streams.engine.snapshot.SnapshotOffer;
 import moldau.streams.engine.store.DiskOffsets;
@@ -93,7 +97,10 @@ final class SnapshotJob implements Runnable {
     public void run() {
         try {
             long ends = sum(application.admin().offsets(changelogs.values(), Admin.LATEST).values());
-            if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable) fetched = find();
+            if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable) {
+                Fetched found = fromPeers();
+                fetched = found == null && exchange.archive() != null ? fromArchive() : found;
+            }
             if (fetched == null && !isCancelled) Trees.delete(exchange.folder().incoming(task));
         } catch (IOException | Refused | Unreachable | InterruptedException failure) {
             if (!isCancelled) LOG.warn("Task {} reads its changelogs, as it got no snapshot: {}", task,
@@ -108,10 +115,10 @@ final class SnapshotJob implements Runnable {
         return numbers.stream().mapToLong(Long::longValue).sum();
     }
 
-    private Fetched find() throws InterruptedException {
+    private Fetched fromPeers() throws InterruptedException {
         Set<Peer> useless = new HashSet<>();
         for (int failures = 1; !isCancelled; failures++) {
-            List<Peer> peers = exchange.peers().holders(task).stream().filter(each -> !useless.contains(each)).toList();
+            List<Peer> peers = exchange.holders(task).stream().filter(each -> !useless.contains(each)).toList();
             long before = furthest;
             String why = null;
             for (Peer each : peers) {
@@ -126,8 +133,8 @@ final class SnapshotJob implements Runnable {
             if (why == null || isCancelled) return null;
             if (furthest > before) failures = 0;
             if (failures == FAILURES_MAX) {
-                LOG.warn("Task {} reads its changelogs, as it got no snapshot from {}. If instances cannot reach each"
-                        + " other there, set moldau.snapshot.host.", task, why);
+                LOG.warn("Task {} got no snapshot from {}. If instances cannot reach each other there,"
+                        + " set moldau.snapshot.host.", task, why);
                 return null;
             }
             LOG.info("Task {} tries again to get a snapshot, after {}", task, why);
@@ -146,8 +153,7 @@ final class SnapshotJob implements Runnable {
             SnapshotOffer offer = call.ask(new InetSocketAddress(peer.address().getHostString(),
                     peer.address().getPort()),
                     exchange.key(), peer.key(), exchange.wantsPrivacy(), task);
-            Map<String, String> ids = ChangelogIds.now(
-                    application.admin(), changelogs.values().stream().map(TopicPartition::topic).toList());
+            Map<String, String> ids = topicIds();
             String objection = objection(offer, ids);
             if (objection != null) {
                 LOG.info("Task {} takes no snapshot from {}: {}", task, peer, objection);
@@ -162,6 +168,64 @@ final class SnapshotJob implements Runnable {
         } finally {
             exchange.turns().release();
         }
+    }
+
+    private Map<String, String> topicIds() {
+        return ChangelogIds.now(application.admin(), changelogs.values().stream().map(TopicPartition::topic).toList());
+    }
+
+    /// @return null if it has nothing of use
+    private Fetched fromArchive() throws IOException, InterruptedException {
+        SnapshotArchive archive = exchange.archive();
+        for (ArchivedSnapshot each : archive.of(task)) {
+            if (isCancelled) return null;
+            Map<String, String> ids = topicIds();
+            String objection = objection(each.offer(), ids);
+            if (objection == null) objection = staleness(each);
+            if (objection == null) objection = take(each);
+            if (objection == null) return new Fetched(each.offer(), ids);
+            LOG.info("Task {} does not take the snapshot of {} in {}: {}", task, Instant.ofEpochMilli(each.wallMs()),
+                    archive, objection);
+        }
+        return null;
+    }
+
+    /// @return null if it has come, or else why not
+    private String take(ArchivedSnapshot snapshot) throws InterruptedException {
+        long bytes = snapshot.offer().bytes();
+        exchange.turns().acquire();
+        try {
+            here = 0;
+            LOG.info("Task {} fetches a snapshot of {} bytes from {}", task, bytes, exchange.archive());
+            exchange.archive().take(task, snapshot, exchange.folder().incoming(task), count -> {
+                if (isCancelled) throw new IOException("the task has gone elsewhere");
+                came(Math.min(count, bytes - here), bytes);
+            });
+            return null;
+        } catch (IOException failure) {
+            return failure.toString();
+        } finally {
+            exchange.turns().release();
+        }
+    }
+
+    /// Compaction forgets deletions after a while. A snapshot from before one that is forgotten would keep its key.
+    ///
+    /// @return null if the changelogs still have all deletions since the snapshot
+    private String staleness(ArchivedSnapshot snapshot) {
+        String key = TopicConfig.DELETE_RETENTION_MS_CONFIG;
+        long ageMs = clock.wallMs() - snapshot.wallMs();
+        for (SnapshotOffer.Store each : snapshot.offer().stores()) {
+            String topic = changelogs.get(each.name()).topic();
+            long keptMs = application.admin().configs(Admin.TOPIC, topic, List.of(key)).stream()
+                    .filter(setting -> setting.name().equals(key) && setting.value() != null)
+                    .mapToLong(setting -> Long.parseLong(setting.value())).findFirst().orElse(0);
+            // Its stores are as of the commit before it.
+            if (ageMs > keptMs - application.config().commitIntervalMs()) {
+                return "it is older than " + key + " of " + topic + ", so deletions since then may be forgotten";
+            }
+        }
+        return null;
     }
 
     private void came(long count, long all) {

@@ -8,10 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import moldau.streams.processor.TaskId;
 
@@ -37,27 +34,8 @@ public final class SnapshotFetch implements AutoCloseable {
     ///
     /// @param arrivals hears of the bytes that are here, piece by piece
     public void take(SnapshotOffer offer, Path directory, LongConsumer arrivals) throws IOException {
-        Set<Path> wanted = new HashSet<>();
-        for (SnapshotOffer.Store store : offer.stores()) {
-            for (SnapshotOffer.File each : store.files()) {
-                wanted.add(directory.resolve(store.directory()).resolve(each.path()));
-            }
-        }
-        keepOnly(wanted, Files.createDirectories(directory));
-        for (SnapshotOffer.Store store : offer.stores()) {
-            for (SnapshotOffer.File each : store.files()) {
-                take(directory.resolve(store.directory()).resolve(each.path()), each.bytes(), arrivals);
-            }
-        }
-    }
-
-    private static void keepOnly(Set<Path> wanted, Path directory) throws IOException {
-        try (Stream<Path> inside = Files.list(directory)) {
-            for (Path each : inside.toList()) {
-                if (Files.isDirectory(each)) keepOnly(wanted, each);
-                if (wanted.stream().noneMatch(file -> file.startsWith(each))) Files.delete(each);
-            }
-        }
+        SnapshotFolder.keepOnly(offer, directory);
+        for (SnapshotOffer.File each : offer.files()) take(directory.resolve(each.path()), each.bytes(), arrivals);
     }
 
     private void take(Path path, long bytes, LongConsumer arrivals) throws IOException {

@@ -90,6 +90,19 @@ public final class SnapshotFolder {
         return path.resolve(task.toString());
     }
 
+    /// Deletes from a snapshot that has broken off what is not part of this one.
+    static void keepOnly(SnapshotOffer offer, Path directory) throws IOException {
+        keepOnly(offer.files().stream().map(each -> directory.resolve(each.path())).toList(),
+                Files.createDirectories(directory));
+    }
+
+    private static void keepOnly(List<Path> wanted, Path directory) throws IOException {
+        for (Path each : inside(directory)) {
+            if (Files.isDirectory(each)) keepOnly(wanted, each);
+            if (wanted.stream().noneMatch(file -> file.startsWith(each))) Files.delete(each);
+        }
+    }
+
     /// Makes snapshots of stores in a directory that is laid out as that of their task.
     SnapshotOffer snapshot(TaskId task, List<SnapshotSource.OpenStore> stores, Path to) throws IOException {
         List<SnapshotOffer.Store> offered = new ArrayList<>();

@@ -21,7 +21,13 @@ public record SnapshotOffer(List<Store> stores) {
     public record File(String path, long bytes) {}
 
     public long bytes() {
-        return stores.stream().flatMap(each -> each.files.stream()).mapToLong(File::bytes).sum();
+        return files().stream().mapToLong(File::bytes).sum();
+    }
+
+    /// Those of all stores, with their paths below the task's directory.
+    List<File> files() {
+        return stores.stream().flatMap(store -> store.files.stream()
+                .map(each -> new File(store.directory + "/" + each.path, each.bytes))).toList();
     }
 
     byte[] write() throws IOException {

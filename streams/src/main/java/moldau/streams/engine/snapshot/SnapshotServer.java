@@ -134,11 +134,7 @@ public final class SnapshotServer implements AutoCloseable {
             try {
                 SnapshotOffer offer = folder.snapshot(task, source.stores(task), made);
                 line.send(offer.write());
-                for (SnapshotOffer.Store store : offer.stores()) {
-                    for (SnapshotOffer.File each : store.files()) {
-                        give(line, made.resolve(store.directory()).resolve(each.path()), each.bytes());
-                    }
-                }
+                for (SnapshotOffer.File each : offer.files()) give(line, made.resolve(each.path()), each.bytes());
             } finally {
                 Trees.delete(made);
             }

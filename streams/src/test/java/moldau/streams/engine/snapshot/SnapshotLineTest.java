@@ -1,5 +1,10 @@
 package moldau.streams.engine.snapshot;
 
+import static moldau.streams.engine.snapshot.OneStore.CHANGELOG;
+import static moldau.streams.engine.snapshot.OneStore.TASK;
+import static moldau.streams.engine.snapshot.OneStore.WORD;
+import static moldau.streams.engine.snapshot.OneStore.store;
+import static moldau.streams.engine.snapshot.OneStore.value;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,20 +21,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import moldau.client.TopicPartition;
-import moldau.client.common.serialization.Serdes;
-import moldau.streams.Topology;
-import moldau.streams.engine.task.Bench;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
-import moldau.streams.processor.api.Processor;
-import moldau.streams.processor.api.Record;
-import moldau.streams.state.KeyValueStore;
-import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,10 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A store goes from one directory to another over a line that breaks and spoils bytes.
 class SnapshotLineTest {
-    private static final TaskId TASK = new TaskId(0, 0);
-    private static final TopicPartition CHANGELOG = new TopicPartition("app-s-changelog", 0);
     private static final int KEYS = 300;
-    private static final String WORD = "the content of a store";
     private static final MemberKey GIVER = new MemberKey();
     private static final MemberKey TAKER = new MemberKey();
 
@@ -54,26 +47,7 @@ class SnapshotLineTest {
     private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
 
     private StreamTask task(String instance) {
-        return new Bench(home.resolve(instance).toFile()).task(new Topology().addSource("in", "a")
-                .addProcessor("none", Idle::new, "in")
-                .addStateStore(Stores.keyValueStoreBuilder(
-                        Stores.persistentKeyValueStore("s"), Serdes.Integer(), Serdes.String()), "none"));
-    }
-
-    private static final class Idle implements Processor<Object, Object, Void, Void> {
-        @Override
-        public void process(Record<Object, Object> record) {}
-    }
-
-    @SuppressWarnings("unchecked")
-    private static KeyValueStore<Integer, String> store(StreamTask task) {
-        return (KeyValueStore<Integer, String>) task.stateStores().get("s");
-    }
-
-    private static String value(int key) {
-        byte[] noise = new byte[500];
-        new Random(key).nextBytes(noise);
-        return WORD + HexFormat.of().formatHex(noise);
+        return OneStore.task(home.resolve(instance));
     }
 
     @BeforeEach
@@ -92,7 +66,7 @@ class SnapshotLineTest {
 
             @Override
             public List<OpenStore> stores(TaskId task) {
-                return List.of(new OpenStore("s", source.files().get("s"), CHANGELOG, "id"));
+                return OneStore.open(source);
             }
         }, new SnapshotFolder(home.resolve("giver")));
         folder = new SnapshotFolder(home.resolve("taker"));

@@ -1,0 +1,73 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import moldau.streams.StreamsSettings;
+import moldau.streams.engine.snapshot.ArchivedSnapshot;
+import moldau.streams.engine.snapshot.SnapshotArchive;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the snapshots in `moldau.snapshot.dir` fresh for the tasks that run here, until its thread is interrupted.
+final class SnapshotArchiver implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchiver.class);
+    private static final long LOOK_MS = 1_000;
+
+    private final Application application;
+    private final SnapshotExchange exchange;
+    private final Supplier<List<OpenTask>> open;
+    private final long intervalMs;
+    /// When each task's last snapshot was taken or has failed.
+    private final Map<TaskId, Long> lastAtMs = new HashMap<>();
+
+    SnapshotArchiver(Application application, SnapshotExchange exchange, Supplier<List<OpenTask>> open) {
+        this.application = application;
+        this.exchange = exchange;
+        this.open = open;
+        this.intervalMs = application.config().settings().get(StreamsSettings.MOLDAU_SNAPSHOT_INTERVAL_MS);
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                Thread.sleep(Math.min(intervalMs, LOOK_MS));
+                Set<TaskId> running = open.get().stream().filter(each -> each.isRunning() && !each.files().isEmpty())
+                        .map(OpenTask::id).collect(Collectors.toSet());
+                lastAtMs.keySet().retainAll(running);
+                exchange.archive().retain(running);
+                for (TaskId each : running) if (!Thread.currentThread().isInterrupted()) addIfDue(each);
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("No more snapshots go to {}: the instance ends", exchange.archive());
+        }
+    }
+
+    private void addIfDue(TaskId task) {
+        SnapshotArchive archive = exchange.archive();
+        long nowMs = application.world().clock().wallMs();
+        try {
+            if (!lastAtMs.containsKey(task)) {
+                // Instances that are replaced more often than the interval are to get on all the same.
+                List<ArchivedSnapshot> there = archive.of(task);
+                lastAtMs.put(task, there.isEmpty() ? 0 : Math.min(nowMs, there.getFirst().wallMs()));
+            }
+            if (lastAtMs.get(task) > 0 && nowMs - lastAtMs.get(task) < intervalMs) return;
+            if (archive.add(task, exchange.stores(task), exchange.folder(), nowMs)) {
+                LOG.debug("Task {} has put a snapshot into {}", task, archive);
+            }
+        } catch (IOException | StreamsException failure) {
+            if (Thread.currentThread().isInterrupted()) return;
+            LOG.warn("Task {} could not put a snapshot into {}, and tries again in {} ms: {}", task, archive,
+                    intervalMs, failure.toString());
+        }
+        lastAtMs.put(task, nowMs);
+    }
+}

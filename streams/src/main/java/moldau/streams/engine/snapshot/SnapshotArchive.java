@@ -1,0 +1,241 @@
+package moldau.streams.engine.snapshot;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import moldau.streams.engine.store.Trees;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Snapshots of an application in a folder that outlives its instances.
+///
+/// ```
+/// <task>/<number>.snapshot   an ArchivedSnapshot; the highest number is the latest
+/// <task>/<hash>              a file of a store, written once for all snapshots that have it
+/// ```
+///
+/// Nothing is renamed, locked or changed in place, so a mounted bucket will do. Whatever a crash or a second writer
+/// leaves behind is found by a checksum, and costs a snapshot at worst.
+public final class SnapshotArchive {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchive.class);
+    private static final String LIST = ".snapshot";
+    private static final Pattern LIST_NAME = Pattern.compile("\\d{1,18}" + Pattern.quote(LIST));
+    /// The one before the latest may be being read.
+    private static final int KEPT = 2;
+
+    private final Path path;
+    private final ByteAllowance allowance;
+    /// Of the files of each task's last snapshot, so that large ones are not read again and again. Only the one thread
+    /// that writes uses it.
+    private final Map<TaskId, Map<Version, String>> hashes = new HashMap<>();
+
+    /// Hears of the bytes that are through, piece by piece, and may end the copy by throwing.
+    public interface Progress {
+        void came(int bytes) throws IOException;
+    }
+
+    /// Tells a file from another one, and from what it was before.
+    private record Version(Path name, Object identity, long bytes, FileTime changed) {}
+
+    /// @param bytesPerSecond of what it writes; negative for no limit
+    public SnapshotArchive(Path path, long bytesPerSecond) {
+        this.path = path;
+        this.allowance = new ByteAllowance(bytesPerSecond, System.nanoTime());
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+
+    /// The latest first. Those whose lists cannot be read are left out.
+    public List<ArchivedSnapshot> of(TaskId task) throws IOException {
+        List<ArchivedSnapshot> all = new ArrayList<>();
+        for (Path each : lists(task)) {
+            ArchivedSnapshot snapshot = read(each);
+            if (snapshot != null) all.add(snapshot);
+        }
+        return all;
+    }
+
+    private static ArchivedSnapshot read(Path list) throws IOException {
+        byte[] bytes;
+        try {
+            bytes = Files.readAllBytes(list);
+        } catch (NoSuchFileException _) {
+            return null;
+        }
+        try {
+            return ArchivedSnapshot.read(bytes);
+        } catch (IOException spoiled) {
+            LOG.warn("The snapshot {} is passed over: {}", list, spoiled.getMessage());
+            return null;
+        }
+    }
+
+    private List<Path> lists(TaskId task) throws IOException {
+        return named(task, LIST_NAME).stream().sorted(Comparator.comparingLong(SnapshotArchive::number).reversed())
+                .toList();
+    }
+
+    private static long number(Path list) {
+        return Long.parseLong(list.getFileName().toString().replace(LIST, ""));
+    }
+
+    private List<Path> named(TaskId task, Pattern name) throws IOException {
+        try (Stream<Path> all = Files.list(path.resolve(task.toString()))) {
+            return all.filter(each -> name.matcher(each.getFileName().toString()).matches()).toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    /// Takes a snapshot of open stores, writes the files of it that are not here yet, and deletes older snapshots.
+    ///
+    /// @return false if the stores were closed meanwhile
+    /// @throws InterruptedIOException if the thread was interrupted
+    public boolean add(TaskId task, List<SnapshotSource.OpenStore> stores, SnapshotFolder folder, long wallMs)
+            throws IOException {
+        Path made = folder.outgoing();
+        try {
+            SnapshotOffer offer = folder.snapshot(task, stores, made);
+            if (offer.stores().isEmpty()) return false;
+            Path home = Files.createDirectories(path.resolve(task.toString()));
+            byte[] list = new ArchivedSnapshot(wallMs, offer, addFiles(task, offer, made, home)).write();
+            long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
+            Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        } finally {
+            Trees.delete(made);
+        }
+        prune(task);
+        return true;
+    }
+
+    /// @return their hashes
+    private List<String> addFiles(TaskId task, SnapshotOffer offer, Path made, Path home) throws IOException {
+        Map<Version, String> before = hashes.getOrDefault(task, Map.of());
+        Map<Version, String> now = new HashMap<>();
+        List<String> all = new ArrayList<>();
+        for (SnapshotOffer.File each : offer.files()) {
+            Path file = made.resolve(each.path());
+            BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
+            var version = new Version(made.relativize(file), about.fileKey(), about.size(), about.lastModifiedTime());
+            // Small files are made anew for each snapshot, and may be given the identity of the ones before.
+            boolean isKnown = about.size() > SealedLine.PIECE_BYTES && before.containsKey(version);
+            String hash = isKnown ? before.get(version) : copy(file, OutputStream.nullOutputStream(), this::pace);
+            if (!has(home.resolve(hash), each.bytes())) addFile(file, home.resolve(hash));
+            now.put(version, hash);
+            all.add(hash);
+        }
+        hashes.put(task, now);
+        return all;
+    }
+
+    private void addFile(Path file, Path to) throws IOException {
+        Files.deleteIfExists(to);
+        try (FileOutputStream out = new FileOutputStream(to.toFile())) {
+            copy(file, out, this::pace);
+            out.getFD().sync();
+        }
+    }
+
+    private void pace(int bytes) throws InterruptedIOException {
+        try {
+            Thread.sleep(Duration.ofNanos(allowance.take(bytes, System.nanoTime())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the instance ends");
+        }
+    }
+
+    private static boolean has(Path file, long bytes) throws IOException {
+        return Files.isRegularFile(file) && Files.size(file) == bytes;
+    }
+
+    private void prune(TaskId task) throws IOException {
+        Set<String> wanted = new HashSet<>();
+        List<FileTime> kept = new ArrayList<>();
+        for (Path each : lists(task)) {
+            ArchivedSnapshot snapshot = kept.size() < KEPT ? read(each) : null;
+            if (snapshot == null) {
+                Files.deleteIfExists(each);
+            } else {
+                wanted.addAll(snapshot.hashes());
+                kept.add(Files.getLastModifiedTime(each));
+            }
+        }
+        for (Path each : named(task, ArchivedSnapshot.HASH)) {
+            if (kept.isEmpty() || wanted.contains(each.getFileName().toString())) continue;
+            // A younger one may be of a snapshot that the task's next owner is writing.
+            if (Files.getLastModifiedTime(each).compareTo(kept.getLast()) <= 0) Files.deleteIfExists(each);
+        }
+    }
+
+    /// Forgets what it knows of tasks that have gone elsewhere.
+    public void retain(Set<TaskId> tasks) {
+        hashes.keySet().retainAll(tasks);
+    }
+
+    /// Returns when the directory has the files of the snapshot, each with the right hash, and no others. Whole files
+    /// that are there from before stay.
+    public void take(TaskId task, ArchivedSnapshot snapshot, Path directory, Progress progress) throws IOException {
+        SnapshotFolder.keepOnly(snapshot.offer(), directory);
+        List<SnapshotOffer.File> files = snapshot.offer().files();
+        for (int at = 0; at < files.size(); at++) {
+            Path to = directory.resolve(files.get(at).path());
+            String hash = snapshot.hashes().get(at);
+            if (has(to, files.get(at).bytes()) && copy(to, OutputStream.nullOutputStream(), progress).equals(hash)) {
+                continue;
+            }
+            Path from = path.resolve(task.toString()).resolve(hash);
+            Files.createDirectories(to.getParent());
+            try (OutputStream out = Files.newOutputStream(to)) {
+                if (copy(from, out, progress).equals(hash)) continue;
+            }
+            // Else every later snapshot would count on it, too.
+            Files.deleteIfExists(from);
+            throw new IOException(from + " is damaged, and has been deleted");
+        }
+    }
+
+    /// @return the hash of the file
+    private static String copy(Path file, OutputStream out, Progress progress) throws IOException {
+        MessageDigest hash;
+        try {
+            hash = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IOException("this Java has no SHA-256", missing);
+        }
+        byte[] buffer = new byte[SealedLine.PIECE_BYTES];
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int count; (count = in.read(buffer)) > 0; ) {
+                hash.update(buffer, 0, count);
+                out.write(buffer, 0, count);
+                progress.came(count);
+            }
+        }
+        return HexFormat.of().formatHex(hash.digest());
+    }
+}
