@@ -1,7 +1,5 @@
 package moldau.kafkatests;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -46,7 +46,8 @@ final class Probes {
     private static ClassNode withNamedSupplierCheck(ClassNode topology) {
         for (MethodNode method : topology.methods) {
             for (AbstractInsnNode each : method.instructions) {
-                if (each instanceof MethodInsnNode call && call.owner.equals("java/util/function/Supplier")) {
+                if (each instanceof MethodInsnNode call && call.owner.equals("java/util/function/Supplier")
+                        && call.name.equals("get")) {
                     method.instructions.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC,
                             "org/apache/kafka/streams/internals/ApiUtils", "checkSupplier",
                             "(Ljava/util/function/Supplier;)Ljava/lang/Object;", false));
