@@ -9,6 +9,8 @@ case ${MOLDAU_ROLE:-tool} in
     else
       args+=(-Xms32m -Xmx512m -XX:MaxDirectMemorySize=512m)
     fi
+    # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.
+    args+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off)
     # shellcheck disable=SC2206
     args+=(${KAFKA_JVM_PERFORMANCE_OPTS:--XX:+UseSerialGC}) ;;
   *)
