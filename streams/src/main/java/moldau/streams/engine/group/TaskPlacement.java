@@ -215,9 +215,11 @@ final class TaskPlacement {
         if (rules.tags().isEmpty()) for (AssignableTask task : stateful) even(task);
     }
 
-    /// Who chose last may have had no choice: a copy that has nothing yet moves to where fewer are.
+    /// Who chose last may have had no choice: a copy that has nothing yet moves to where fewer are. One that warms up
+    /// for a move is of use nowhere else.
     private void even(AssignableTask task) {
         for (Instance from : instances) {
+            if (from.coming.contains(task.id())) continue;
             if (!from.standby.contains(task.id()) || lag(from, task) <= rules.lagAcceptable()) continue;
             for (Instance to : instances) {
                 if (to.has(task.id()) || from.standby.size() - to.standby.size() < 2) continue;

@@ -145,6 +145,12 @@ class TaskPlacementTest {
                     assertFalse(each.standby.contains(task), "active and standby of " + task);
                 }
             }
+            if (rules.standbys() == 0) {
+                for (Instance each : placement.instances()) {
+                    boolean isLeaving = each.is(Announcement.Mood.LEAVING);
+                    assertTrue(isLeaving || each.coming.containsAll(each.standby), "warms up for another instance");
+                }
+            }
             for (AssignableTask each : jobs) assertEquals(1, runs.get(each.id()), each.id().toString());
             Map<TopicPartition, String> readers = new HashMap<>();
             owned.forEach((member, partitions) -> partitions.forEach(at -> readers.put(at, member)));
