@@ -37,6 +37,8 @@ final class SnapshotJob implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotJob.class);
     /// To copy so many bytes takes about as long as to put one record back.
     private static final long BYTES_PER_RECORD = 500;
+    /// And so many for each byte of that record.
+    private static final long REPLAYED_BYTE_COST = 3;
     /// Rounds in a row in which no instance has brought the snapshot further.
     private static final int FAILURES_MAX = 3;
     private static final long AGAIN_MS = 500;
@@ -243,6 +245,7 @@ final class SnapshotJob implements Runnable {
         Map<TopicPartition, Long> starts = application.admin().offsets(changelogs.values(), Admin.EARLIEST);
         Map<TopicPartition, Long> ends = application.admin().offsets(changelogs.values(), Admin.LATEST);
         long gained = 0;
+        long records = 0;
         for (SnapshotOffer.Store each : offer.stores()) {
             TopicPartition changelog = changelogs.get(each.name());
             if (changelog == null) return "store " + each.name() + " has no changelog here";
@@ -251,9 +254,11 @@ final class SnapshotJob implements Runnable {
             }
             if (each.offset() + 1 < starts.get(changelog)) return changelog + " begins after the snapshot ends";
             gained += each.offset() + 1 - Math.max(starts.get(changelog), had.getOrDefault(changelog, -1L) + 1);
+            records += each.offset() + 1 - starts.get(changelog);
         }
         // A changelog has at least the bytes of its store.
-        if (gained <= lagAcceptable || !had.isEmpty() && gained * BYTES_PER_RECORD < offer.bytes()) {
+        double recordCost = BYTES_PER_RECORD + REPLAYED_BYTE_COST * (double) offer.bytes() / Math.max(1, records);
+        if (gained <= lagAcceptable || gained * recordCost < offer.bytes()) {
             return "the " + Math.max(0, gained) + " records that it is ahead are read sooner";
         }
         long free = Files.getFileStore(application.directory().path()).getUsableSpace();
