@@ -34,6 +34,7 @@ final class StoreRestorer implements AutoCloseable {
     private static final long ASK_MS_MAX = 5_000;
     /// That a store of the program's own gets on standby between two notes of how far it is.
     private static final long CHECKPOINT_RECORDS = 100_000;
+    private static final long FEW_RECORDS = 500;
 
     private final Application application;
     private final TaskConsumer consumer;
@@ -163,6 +164,20 @@ final class StoreRestorer implements AutoCloseable {
     /// Whether standby tasks are known to have much to read.
     boolean isBehind() {
         for (Replay each : replays.values()) if (each.isStandby && lag(each) > lagAcceptable) return true;
+        return false;
+    }
+
+    /// Whether one of these standby tasks would have more than a moment's reading to do if it were to run now.
+    boolean isBehind(Set<TaskId> coming) {
+        for (Replay each : replays.values()) {
+            if (each.isStandby && coming.contains(each.held.id) && lag(each) > FEW_RECORDS) return true;
+        }
+        return false;
+    }
+
+    /// Whether a task that is to run has no more left to read than one that was handed over.
+    boolean hasTail() {
+        for (Replay each : replays.values()) if (!each.isStandby && !each.isDone() && keepsUp(each)) return true;
         return false;
     }
 

@@ -22,6 +22,9 @@ import moldau.streams.processor.TaskId;
 final class TaskWork {
     /// How long changelogs are read at a time while tasks run, too.
     static final Duration BESIDE = Duration.ofMillis(20);
+    /// How long running tasks wait for one that stands still and has little left to read, and that one for a fetch.
+    private static final long TAIL_MS = 500;
+    private static final Duration TAIL_WAIT = Duration.ofMillis(50);
     /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
     private static final long TELL_FILLING_MS = 3_000;
     private static final long TELL_MOVES_MS = 500;
@@ -136,10 +139,7 @@ final class TaskWork {
             standbyAtMs = nowMs + settings.get(StreamsSettings.POLL_MS);
             tasks.startComplete(false);
             restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
-            // Running tasks have turns of poll.ms, and state that they wait to move with gets as much.
-            boolean hasMore = true;
-            while (hasMore && restorer.isBehind()
-                    && clock.nowMs() < standbyAtMs) hasMore = restorer.step(Duration.ZERO);
+            readOn(coming, nowMs);
             if (restorer.hasCaughtUp()) watch.copiesCaughtUp();
         }
         if (nowMs >= tellMovesAtMs) {
@@ -152,6 +152,20 @@ final class TaskWork {
         } else if (nowMs >= tellFillingAtMs) {
             tellFillingAtMs = nowMs + TELL_FILLING_MS;
             tasks.tellFilling();
+        }
+    }
+
+    /// Running tasks have turns of `poll.ms`, and state that tasks wait for, to run or to move, gets as much: one fetch
+    /// for each turn would be a few megabytes a second.
+    private void readOn(Set<TaskId> coming, long sinceMs) {
+        boolean hasMore = true;
+        while (hasMore) {
+            tasks.startComplete(false);
+            long nowMs = clock.nowMs();
+            if (restorer.hasTail() && nowMs < sinceMs + TAIL_MS) hasMore = restorer.step(TAIL_WAIT);
+            else if (nowMs >= standbyAtMs) return;
+            else if (tasks.isRestoring() || restorer.isBehind(coming)) hasMore = restorer.step(BESIDE);
+            else hasMore = restorer.isBehind() && restorer.step(Duration.ZERO);
         }
     }
 
