@@ -40,6 +40,8 @@ class StateBenchmark {
     /// For which brokers have a new group wait unless told otherwise. It is no part of a replay.
     private static final long NEW_GROUP_MS = 3_000;
     private static final long WORK_MS = Long.getLong("work.ms", 3_000);
+    /// An instance that has just started compiles and compacts, which takes the cores that it shares with the new one.
+    private static final long SETTLE_MS = 15_000;
     private static final long PATIENCE_MS = 600_000;
 
     @TempDir
@@ -95,6 +97,7 @@ class StateBenchmark {
         untilFlowing(first);
 
         Started second = crash(first, "Moldau", "moldau");
+        Thread.sleep(SETTLE_MS);
         Started fresh = start("moldau", "two", PARTITIONS);
         long copyMs = untilReady(fresh);
         say("copy to a new instance: %s after start(), %.2f of the replay", seconds(copyMs),
