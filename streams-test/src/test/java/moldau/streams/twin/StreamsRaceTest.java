@@ -77,6 +77,7 @@ class StreamsRaceTest {
                         List.of("-Xms" + BOUND_BYTES, "-Xmx" + BOUND_BYTES, "-XX:+AlwaysPreTouch")));
                 System.out.printf("%s, %s: %d MB, %.2f of heap and bound%n", load, side, cost.bytes >> 20,
                         cost.bytes / 2.0 / BOUND_BYTES);
+                assertTrue(side.equals("kafka") || cost.bytes <= 1.1 * 2 * BOUND_BYTES, "the bound does not hold");
             }
             default -> {
                 Cost cost = cost(start(load, side, "views", RECORDS, FLAGS));
