@@ -32,8 +32,7 @@ public class Position {
         if (offsets == null) {
             offsets = topics.computeIfAbsent(topic, _ -> new ConcurrentHashMap<>());
         }
-        Long before = offsets.get(partition);
-        if (before == null || before < offset) offsets.put(partition, offset);
+        offsets.merge(partition, offset, (known, given) -> known < given ? given : known);
         return this;
     }
 
