@@ -39,15 +39,23 @@ const history = await open('history?range=15m', 'Busiest topics')
 await happen('fill')
 await records.getByRole('button', { name: 'Send a record' }).click()
 await records.getByLabel('Value').fill('x'.repeat(20_000))
+// What a page says is gone after some seconds, which a busy machine may miss.
+await records.evaluate(() => {
+  globalThis.said = []
+  new MutationObserver(() => document.querySelectorAll('.toast').forEach(each => globalThis.said.push(each.textContent)))
+    .observe(document.body, { childList: true })
+})
 await records.locator('dialog .main-act').click()
 await home.locator('#health').getByText('the disk of node 1 is full').waitFor()
 await home.locator('#look').getByText(/^0 B of 25 MB are free/).waitFor()
 await cluster.getByText('100 %').waitFor()
-assert.equal(await records.getByText(/Written to|xxxxxxxx/).count(), 0, 'a full disk takes no record')
+const answer = await records.waitForFunction(() => globalThis.said[0])
+assert.match(await answer.jsonValue(), /^The record is given up.*the disk is full/)
 await read()
 
 await happen('empty')
 await home.getByText('is full').first().waitFor({ state: 'detached' })
+assert.equal(await records.locator('#rows').getByText('xxxxxxxx').count(), 0, 'what was given up is written')
 
 for (const end of ['kill', 'stop']) {
   await happen(end)

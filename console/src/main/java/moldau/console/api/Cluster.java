@@ -85,9 +85,12 @@ public final class Cluster implements AutoCloseable {
         return admin;
     }
 
+    /// It gives a record up after ten seconds, so that none is written minutes after a page has said that it failed.
     public synchronized Producer producer() {
         if (isClosed) throw new Refusal(503, "the node is stopping");
-        if (producer == null) producer = Producer.open(settings(Map.of("max.block.ms", "10000")));
+        if (producer == null) {
+            producer = Producer.open(settings(Map.of("max.block.ms", "10000", "delivery.timeout.ms", "10000")));
+        }
         return producer;
     }
 

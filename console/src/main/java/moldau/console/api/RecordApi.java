@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
@@ -22,6 +21,7 @@ import moldau.console.http.Events;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
 import moldau.registry.record.RecordEncoder;
+import moldau.wire.Errors;
 import moldau.wire.batch.Header;
 
 /// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
@@ -220,12 +220,12 @@ final class RecordApi {
 
     private Sent await(Event event) {
         try {
-            return cluster.producer().send(event).get(10, TimeUnit.SECONDS);
+            return cluster.producer().send(event).get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof Refused refused) throw refused;
-            throw new Refusal(503, e.getCause().getMessage());
-        } catch (TimeoutException e) {
-            throw new Refusal(503, "no broker acknowledged the record within ten seconds");
+            if (!(e.getCause() instanceof Refused refused)) throw new Refusal(503, e.getCause().getMessage());
+            if (!Errors.retriable(refused.code())) throw refused;
+            throw new Refusal(503, "The record is given up. It may have been written all the same, so look before you"
+                    + " send it again. " + refused.words());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refusal(503, "the node is stopping");

@@ -154,8 +154,9 @@ final class BatchSender {
 
     private BatchOutcome late(ProducerBatch batch) {
         String why = reason(batch);
-        return BatchOutcome.failed(batch, new Refused(Errors.REQUEST_TIMED_OUT, batch.lane.toString(), batch.count()
-                + " records were not sent within delivery.timeout.ms" + (why.isEmpty() ? "" : ": " + why)));
+        return BatchOutcome.failed(batch, new Refused(Errors.REQUEST_TIMED_OUT, batch.lane.toString(),
+                (batch.count() == 1 ? "1 record was" : batch.count() + " records were")
+                + " not sent within delivery.timeout.ms" + (why.isEmpty() ? "" : ": " + why)));
     }
 
     /// The one way out for a batch. Its transaction is told here, under the lock; the program only afterwards.
