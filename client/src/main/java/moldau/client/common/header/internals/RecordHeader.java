@@ -6,12 +6,13 @@ import java.util.Arrays;
 import java.util.Objects;
 import moldau.client.common.header.Header;
 
-/// A header whose key and value may still lie in the buffer that they came in.
+/// A header whose key and value may still lie in the buffer that they came in. Several threads may read it.
 public class RecordHeader implements Header {
+    // A buffer is dropped after its content is stored, so who finds none finds the content.
     private String key;
-    private ByteBuffer keyBuffer;
+    private volatile ByteBuffer keyBuffer;
     private byte[] value;
-    private ByteBuffer valueBuffer;
+    private volatile ByteBuffer valueBuffer;
 
     public RecordHeader(String key, byte[] value) {
         this.key = Objects.requireNonNull(key, "A header needs a key");
@@ -26,20 +27,26 @@ public class RecordHeader implements Header {
 
     @Override
     public String key() {
-        if (key == null) {
-            key = new String(bytes(keyBuffer), StandardCharsets.UTF_8);
-            keyBuffer = null;
-        }
+        if (keyBuffer != null) decodeKey();
         return key;
+    }
+
+    private synchronized void decodeKey() {
+        if (keyBuffer == null) return;
+        key = new String(bytes(keyBuffer), StandardCharsets.UTF_8);
+        keyBuffer = null;
     }
 
     @Override
     public byte[] value() {
-        if (value == null && valueBuffer != null) {
-            value = bytes(valueBuffer);
-            valueBuffer = null;
-        }
+        if (valueBuffer != null) copyValue();
         return value;
+    }
+
+    private synchronized void copyValue() {
+        if (valueBuffer == null) return;
+        value = bytes(valueBuffer);
+        valueBuffer = null;
     }
 
     private static byte[] bytes(ByteBuffer buffer) {
