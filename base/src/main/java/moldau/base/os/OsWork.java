@@ -18,7 +18,6 @@ import moldau.base.Work;
 /// busy lane holds one thread at most.
 final class OsWork implements Work {
     private static final long IDLE_NANOS = 10_000_000_000L;
-    private static final long END_MS_MAX = 1_000;
 
     private final IntSupplier threadsMax;
     private final String name;
@@ -134,7 +133,8 @@ final class OsWork implements Work {
             lock.unlock();
         }
         try {
-            for (Thread each : ending) each.join(END_MS_MAX);
+            // They find no job and run nobody's code, so only a busy machine can hold them up.
+            for (Thread each : ending) each.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
