@@ -22,7 +22,7 @@ final class OsLoopTest extends LoopContract {
             Loop full = stage.world().loops().data(0);
             var goesOn = new CountDownLatch(1);
             var insisted = new CountDownLatch(3);
-            full.post(() -> await(goesOn));
+            hold(full, goesOn);
             stage.world().loops().data(1).post(() -> {
                 while (full.post(() -> {})) Thread.onSpinWait();
                 for (int i = 0; i < 3; i++) full.insist(insisted::countDown);
@@ -42,7 +42,7 @@ final class OsLoopTest extends LoopContract {
             Loop full = stage.world().loops().data(0);
             var goesOn = new CountDownLatch(1);
             var insisted = new CountDownLatch(3);
-            full.post(() -> await(goesOn));
+            hold(full, goesOn);
             while (full.post(() -> {})) Thread.onSpinWait();
             for (int i = 0; i < 3; i++) full.insist(insisted::countDown);
             goesOn.countDown();
@@ -51,6 +51,16 @@ final class OsLoopTest extends LoopContract {
 
             assertEquals(0, insisted.getCount());
         }
+    }
+
+    /// Returns when the loop has taken the task: if it did so later, a full mailbox would have room again.
+    private static void hold(Loop loop, CountDownLatch goesOn) {
+        var isHeld = new CountDownLatch(1);
+        loop.post(() -> {
+            isHeld.countDown();
+            await(goesOn);
+        });
+        await(isHeld);
     }
 
     private static void await(CountDownLatch latch) {
