@@ -1,6 +1,5 @@
 package moldau.streams.twin;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.net.ServerSocket;
 import java.util.function.BiFunction;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
@@ -76,7 +74,7 @@ class RandomClusterTest {
 
     static Node start(OsWorld world, Path directory) {
         var settings = NodeSettings.development(Map.of(
-                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + freePort(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", directory.resolve("data").toString(), "moldau.durability", "replicated",
                 "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1",
                 "auto.create.topics.enable", "false", "group.initial.rebalance.delay.ms", "0"));
@@ -106,14 +104,6 @@ class RandomClusterTest {
                 }
             }
             node.stop();
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new AssertionError(none);
         }
     }
 
