@@ -103,7 +103,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.rules = rules;
         this.random = random;
         this.fold = new ClusterFold(from);
-        this.leases = new Leases(limits.leaseMs());
+        this.leases = new Leases(limits.leaseMs(), limits.nodeId());
         this.supported = Features.supported(limits.unstable());
     }
 

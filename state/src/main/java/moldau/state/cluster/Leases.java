@@ -15,6 +15,7 @@ import java.util.TreeMap;
 /// a broker may go when all others know that it leads nothing.
 final class Leases {
     private final int leaseMs;
+    private final int ownNode;
     private final Map<Integer, Lease> leases = new TreeMap<>();
 
     private static final class Lease {
@@ -32,9 +33,11 @@ final class Leases {
         }
     }
 
-    Leases(int leaseMs) {
+    /// @param ownNode the controller's id
+    Leases(int leaseMs, int ownNode) {
         assert leaseMs > 0 : leaseMs;
         this.leaseMs = leaseMs;
+        this.ownNode = ownNode;
     }
 
     /// A new controller begins: everyone who is not fenced has a lease from now.
@@ -88,6 +91,7 @@ final class Leases {
 
     /// Brokers whose lease has lapsed though they are not fenced, the one silent for longest first.
     List<Integer> lapsed(ClusterImage image, long nowMs) {
+        if (isAlone(image)) return List.of();
         var lapsed = new ArrayList<Integer>();
         for (var entry : leases.entrySet()) {
             BrokerImage broker = image.broker(entry.getKey());
@@ -102,6 +106,7 @@ final class Leases {
 
     /// When the next lease lapses; `Long.MAX_VALUE` if none will.
     long nextLapseMs(ClusterImage image) {
+        if (isAlone(image)) return Long.MAX_VALUE;
         long nextMs = Long.MAX_VALUE;
         for (var entry : leases.entrySet()) {
             BrokerImage broker = image.broker(entry.getKey());
@@ -109,6 +114,14 @@ final class Leases {
             nextMs = Math.min(nextMs, entry.getValue().lastMs + leaseMs);
         }
         return nextMs;
+    }
+
+    /// Whether the cluster's only broker has been heard and runs in the controller's own process. If that one is
+    /// silent, the machine or its disk has stood still; fencing it would only take the leaders away, with nobody to
+    /// give them to.
+    private boolean isAlone(ClusterImage image) {
+        Lease own = leases.get(ownNode);
+        return own != null && own.isHeard && image.brokers().size() == 1 && image.broker(ownNode) != null;
     }
 
     private Lease lease(int broker, long epoch, long nowMs) {

@@ -16,6 +16,9 @@ import moldau.wire.record.NoOpRecord;
 import org.junit.jupiter.api.Test;
 
 class BrokerLifeTest {
+    /// The id of a controller that is no broker.
+    private static final int APART = 100;
+
     private final Stage stage = new Stage();
 
     @Test
@@ -106,7 +109,7 @@ class BrokerLifeTest {
     @Test
     void aNewControllerWaitsHalfAsLongForTheNodeThatLedBefore() {
         stage.start(1, 2);
-        var leases = new Leases(1_000);
+        var leases = new Leases(1_000, 2);
 
         leases.begin(stage.image(), 1, 0);
 
@@ -118,24 +121,36 @@ class BrokerLifeTest {
 
     @Test
     void theLastOneGoesAndComesBackByTwoLeaderEpochs() {
-        stage.start(1);
-        stage.create("a", 1, 1);
+        var apart = new Stage(ControllerLimits.of(APART, Stage.CLUSTER).withIdleMs(0), 1);
+        apart.start(1);
+        apart.create("a", 1, 1);
 
-        stage.pass(9_000);
-        PartitionImage alone = stage.partition("a", 0);
+        apart.pass(9_000);
+        PartitionImage alone = apart.partition("a", 0);
         assertEquals(PartitionImage.NO_LEADER, alone.leader());
         assertEquals(Ids.NONE, alone.isr());
         assertEquals(Ids.of(1), alone.elr());
         assertEquals(Ids.of(1), alone.lastKnownElr());
 
-        stage.heartbeat(stage.beat(1));
-        PartitionImage back = stage.partition("a", 0);
+        apart.heartbeat(apart.beat(1));
+        PartitionImage back = apart.partition("a", 0);
         assertEquals(1, back.leader());
         assertEquals(Ids.of(1), back.isr());
         assertEquals(Ids.NONE, back.elr());
         assertEquals(Ids.NONE, back.lastKnownElr());
         assertEquals(2, back.leaderEpoch());
         assertEquals(PartitionImage.RECOVERED, back.leaderRecoveryState());
+    }
+
+    @Test
+    void theBrokerBesideTheControllerIsNotFencedWhileThereIsNoOther() {
+        stage.start(1);
+        stage.pass(60_000);
+        assertFalse(stage.image().broker(1).fenced());
+
+        stage.start(2);
+        stage.pass(1_000);
+        assertTrue(stage.image().broker(1).fenced());
     }
 
     @Test
@@ -201,7 +216,7 @@ class BrokerLifeTest {
     /// it comes back from a crash: somebody must remember that it was the last.
     @Test
     void afterAnUpgradeTheLastOneInSyncLeadsAgain() {
-        var old = new Stage(ControllerLimits.of(1, Stage.CLUSTER)
+        var old = new Stage(ControllerLimits.of(APART, Stage.CLUSTER)
                 .withBootstrap(Bootstrap.atFormat((short) 25)), 1);
         old.start(1);
         old.create("a", 1, 1);
