@@ -77,8 +77,8 @@ public final class QueueReader implements AutoCloseable {
 
     private void warn() {
         for (ShareWorker.Outcome each = worker.nextOutcome(); each != null; each = worker.nextOutcome()) {
-            if (each.failure() == null) continue;
-            terminal.err().println("% " + each.offsets().size() + " printed records may come again: "
+            if (each.failure() == null || each.recordCount() == 0) continue;
+            terminal.err().println("% " + each.recordCount() + " printed records may come again: "
                     + each.failure().getMessage());
         }
     }

@@ -46,13 +46,17 @@ final class Handout<R> {
     ///
     /// @param renewed the records that come again if the broker agrees
     record Verdicts<R>(TopicIdPartition partition, List<Range> ranges, Handout<R> renewed) {
-        /// Of records, that is without gaps.
+        /// With those of gaps, which Kafka's client names to the program too.
         Set<Long> offsets() {
             var offsets = new TreeSet<Long>();
             for (Range each : ranges) {
-                for (long at = each.first; each.type != GAP && at <= each.last; at++) offsets.add(at);
+                for (long at = each.first; at <= each.last; at++) offsets.add(at);
             }
             return offsets;
+        }
+
+        long recordCount() {
+            return ranges.stream().filter(each -> each.type != GAP).mapToLong(each -> each.last - each.first + 1).sum();
         }
     }
 

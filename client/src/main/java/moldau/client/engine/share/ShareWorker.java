@@ -81,8 +81,9 @@ public final class ShareWorker<R> {
 
     /// What came of acknowledgements.
     ///
+    /// @param recordCount how many of the `offsets` are no gaps
     /// @param failure null if they count
-    public record Outcome(TopicIdPartition partition, Set<Long> offsets, Refused failure) {}
+    public record Outcome(TopicIdPartition partition, Set<Long> offsets, long recordCount, Refused failure) {}
 
     /// Totals that any thread may read.
     public static final class Counts {
@@ -386,8 +387,8 @@ public final class ShareWorker<R> {
             counts.acknowledgements.addAndGet(count);
             if (failure != null) counts.failedAcknowledgements.addAndGet(count);
             else if (!verdicts.renewed().isEmpty()) handAgain(verdicts.renewed());
-            Set<Long> offsets = keepsOutcomes ? verdicts.offsets() : Set.of();
-            if (!offsets.isEmpty()) outcomes.add(new Outcome(verdicts.partition(), offsets, failure));
+            if (!keepsOutcomes) return;
+            outcomes.add(new Outcome(verdicts.partition(), verdicts.offsets(), verdicts.recordCount(), failure));
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.util.List;
+import java.util.Set;
 import moldau.client.common.TopicIdPartition;
 import moldau.client.common.Uuid;
 import moldau.wire.batch.BatchBuilder;
@@ -12,6 +13,8 @@ import moldau.wire.message.ShareFetchResponse;
 import org.junit.jupiter.api.Test;
 
 class UnpackingTest {
+    private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(1, 2), 0, "t");
+
     @Test
     void anErrorOfADeserializerCostsOnlyItsRecord() {
         var error = new NoClassDefFoundError("the class of a record");
@@ -26,10 +29,30 @@ class UnpackingTest {
             return at.offset();
         };
 
-        List<Handout<Long>> handouts = Unpacking.of(new TopicIdPartition(new Uuid(1, 2), 0, "t"), 1, row, shape, true);
+        List<Handout<Long>> handouts = Unpacking.of(PARTITION, 1, row, shape, true);
 
         assertEquals(List.of(List.of(0L), List.of(), List.of(2L)), handouts.stream().map(Handout::records).toList());
         assertSame(error, handouts.get(1).failure());
         assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
+    }
+
+    @Test
+    void acquiredOffsetsWithoutARecordAreAmongThoseThatTheProgramHearsOf() {
+        var row = ShareFetchResponse.Partition.DEFAULT
+                .withAcquiredRecords(List.of(new ShareFetchResponse.Acquired(0, 2, (short) 1)));
+        try (var builder = new BatchBuilder()) {
+            builder.append(1, null, new byte[1]);
+            row = row.withRecords(builder.build(Head.DEFAULT));
+        }
+        DeliveryShape<Long> shape = (_, _, at, _) -> at.offset();
+        Handout<Long> handout = Unpacking.of(PARTITION, 1, row, shape, true).getFirst();
+
+        handout.decideRest(Handout.ACCEPT);
+        Handout.Verdicts<Long> verdicts = handout.takeVerdicts();
+
+        assertEquals(List.of(new Handout.Range(0, 0, Handout.ACCEPT), new Handout.Range(1, 2, Handout.GAP)),
+                verdicts.ranges());
+        assertEquals(Set.of(0L, 1L, 2L), verdicts.offsets());
+        assertEquals(1, verdicts.recordCount());
     }
 }
