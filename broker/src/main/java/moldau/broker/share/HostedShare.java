@@ -1,6 +1,7 @@
 package moldau.broker.share;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// One write is under way at a time; what changes meanwhile goes with the next. It ends when leadership does, when
 /// a write fails, and when nobody needs it: the next fetch begins anew from what the coordinator has.
+///
+/// Nobody tells a leader that a group was deleted or put to other offsets: it learns that from a write that is refused.
 final class HostedShare {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
             "The member holds no record of this partition: its locks have run out, or the leader has changed.");
@@ -52,6 +55,11 @@ final class HostedShare {
     /// Fetches that found nothing; each is woken once.
     private final Set<Task> sleepers = new LinkedHashSet<>();
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
+    /// Members that get nothing until a write is confirmed: the next one, and the one that is under way.
+    private Set<String> newcomers = new HashSet<>();
+    private Set<String> newcomersOfWrite = Set.of();
+    /// Whether to write even if nothing has changed.
+    private boolean isInDoubt;
     /// Null while loading.
     private SharePartition machine;
     private List<SharePartition.Delay> formerDelays;
@@ -145,6 +153,14 @@ final class HostedShare {
         return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
     }
 
+    /// The member may be of a group that has begun anew, so it waits until the coordinator has taken a write of this.
+    void admit(String member) {
+        if (machine == null) return;
+        newcomers.add(member);
+        isInDoubt = true;
+        flush();
+    }
+
     List<SharePartition.Delay> delays() {
         return machine.delays();
     }
@@ -166,7 +182,8 @@ final class HostedShare {
     /// @param isFirst nothing was found for the answer yet, so one batch may exceed `bytesMax`
     Delivery take(Acquisition.Demand demand, int bytesMax, boolean isFirst) {
         usedMs = shard.clock().nowMs();
-        if (!hasWork()) return Delivery.NOTHING;
+        boolean isNewcomer = newcomers.contains(demand.member()) || newcomersOfWrite.contains(demand.member());
+        if (isNewcomer || !hasWork()) return Delivery.NOTHING;
         ShareGroupConfigs.Terms terms = terms();
         machine.skip(machine.start(), partition.log().earliestOffset() - 1);
         var acquisition = new Acquisition(machine, terms.rules(), demand, usedMs);
@@ -241,19 +258,25 @@ final class HostedShare {
         StateBatch dead = isSendingLetters ? null : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
         List<Consumer<Objection>> waiting = unwritten;
         unwritten = new ArrayList<>();
-        if (!machine.hasChanged()) {
+        if (!machine.hasChanged() && !isInDoubt) {
             sendLetters(dead);
             for (Consumer<Objection> each : waiting) each.accept(null);
             return;
         }
         isWriting = true;
+        isInDoubt = false;
+        newcomersOfWrite = newcomers;
+        newcomers = new HashSet<>();
         means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange()), written -> {
             isWriting = false;
+            boolean admits = !newcomersOfWrite.isEmpty();
+            newcomersOfWrite = Set.of();
             Objection objection = written.isRefusal() ? objection(written) : null;
             if (objection != null) end(objection.error());
             sendLetters(dead);
             for (Consumer<Objection> each : waiting) each.accept(objection);
             flush();
+            if (admits) news();
         });
     }
 
@@ -281,7 +304,10 @@ final class HostedShare {
         timerMs = Machine.NEVER;
         long nowMs = shard.clock().nowMs();
         machine.expire(terms().rules(), nowMs);
-        if (isIdle() && nowMs - usedMs >= IDLE_MS && delays().isEmpty()) end(Errors.NONE);
+        boolean isUnused = nowMs - usedMs >= IDLE_MS;
+        // Dead letters that wait would keep it for ever, though its group may be gone.
+        isInDoubt |= isUnused && isSendingLetters;
+        if (isUnused && isIdle() && delays().isEmpty()) end(Errors.NONE);
         else changed();
     }
 

@@ -48,13 +48,15 @@ public final class SharePartitions implements Component {
 
     /// @param key of a partition that passed [#check]
     /// @param isNew the member has not fetched from it so far: the group may have been deleted or put to other
-    ///     offsets since anybody did, so what is in memory counts only if it is in use
-    HostedShare open(SharePartitionKey key, boolean isNew) {
+    ///     offsets since anybody did, so what is in memory is read anew, or confirmed if it is in use
+    HostedShare open(SharePartitionKey key, String member, boolean isNew) {
         HostedShare known = hosted.get(key);
         List<SharePartition.Delay> delays = List.of();
         if (known != null && isNew && known.isIdle()) {
             delays = known.delays();
             known.end(Errors.NONE);
+        } else if (known != null && isNew) {
+            known.admit(member);
         }
         known = hosted.get(key);
         if (known != null) return known;

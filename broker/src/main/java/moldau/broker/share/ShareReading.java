@@ -135,7 +135,7 @@ public final class ShareReading {
         row.objection = error != Errors.NONE ? new Objection(error, null)
                 : row.share == null ? null : row.share.loadFailure();
         if (row.objection != null) return;
-        row.share = partitions.open(row.key, row.isNew);
+        row.share = partitions.open(row.key, wish.demand().member(), row.isNew);
         row.isNew = false;
         row.wasRead = row.share.isLoaded();
         if (!takes) {

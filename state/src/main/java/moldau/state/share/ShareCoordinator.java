@@ -20,6 +20,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     /// Of one sweep, so that they fit into a batch; the rest follows at once.
     private static final int SWEPT_BATCHES_MAX = 10_000;
     private static final int SWEPT_RECORDS_MAX = 500;
+    /// The leader epoch of a share partition that no leader has read yet.
+    private static final int UNREAD = -1;
 
     private final Pace pace;
     private final PartitionCounts partitions;
@@ -88,7 +90,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
             return Decision.answer(StateAnswer.DONE);
         }
         return Decision.of(List.of(new Snapshot(asked.key(), before == null ? 0 : before.snapshotEpoch() + 1,
-                asked.stateEpoch(), before == null ? 0 : before.leaderEpoch(),
+                asked.stateEpoch(), before == null ? UNREAD : before.leaderEpoch(),
                 ShareProgress.startingAt(asked.start()), wall, wall)), StateAnswer.DONE);
     }
 
@@ -105,7 +107,9 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
         if (refusal != null) return Decision.answer(refusal);
         if (asked.stateEpoch() < 0) return refuse(Errors.INVALID_REQUEST, "A state epoch cannot be negative.");
-        if (asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
+        // A group that is made again counts its epochs anew. A leader that has not read its state writes of the former.
+        boolean hasRead = asked.leaderEpoch() <= known.now.leaderEpoch();
+        if (!hasRead || asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
         return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)), StateAnswer.DONE);
     }
 
@@ -132,7 +136,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     }
 
     private static StateAnswer told(Snapshot now) {
-        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), now.leaderEpoch(), now.progress());
+        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress());
     }
 
     private static Decision<ShareStateRecord, StateAnswer> refuse(short error, String why) {

@@ -9,7 +9,7 @@ public sealed interface StateQuestion {
     /// @param stateEpoch the group's epoch: who still writes in an earlier one is refused from now on
     record Initialize(SharePartitionKey key, int stateEpoch, long start) implements StateQuestion {}
 
-    /// A leader takes over; earlier ones are refused from now on.
+    /// A leader takes over; earlier ones are refused from now on. Only a leader that has read may write.
     record Read(SharePartitionKey key, int leaderEpoch) implements StateQuestion {}
 
     record Write(SharePartitionKey key, int stateEpoch, int leaderEpoch, ShareProgress change)

@@ -249,6 +249,33 @@ class ShareGroupsTest {
         assertNull(progress("mail"));
     }
 
+    @Test
+    void aGroupThatIsMadeAgainOrMovedInheritsNothingFromALeaderThatStillHasWork() throws Exception {
+        // The letters wait for ever, so the leader never lets go of what it remembers.
+        create("again", 1, "errors.deadletterqueue.topic.name=dlq.never");
+        send("again", "a", "b");
+        assertEquals(List.of("a#1", "b#1"), rejectLast("again"));
+        send("again", "c");
+
+        admin.deleteShareGroups(List.of("again")).all().get();
+        assertEquals(List.of("a#1", "b#1", "c#1"), rejectLast("again"));
+        send("again", "d");
+
+        admin.alterShareGroupOffsets("again", Map.of(new TopicPartition("again", 0), 1L)).all().get();
+        assertEquals(List.of("b#1", "c#1", "d#1"), rejectLast("again"));
+    }
+
+    /// What a new worker is given first. It accepts all of that but the last.
+    private static List<String> rejectLast(String name) {
+        try (var worker = worker(name)) {
+            List<ConsumerRecord<String, String>> taken = take(worker);
+            taken.forEach(worker::acknowledge);
+            worker.acknowledge(taken.getLast(), AcknowledgeType.REJECT);
+            worker.commitSync();
+            return shown(taken);
+        }
+    }
+
     /// A topic, and a group of the same name that begins at its first record.
     private static void create(String name, int partitions, String... settings) throws Exception {
         set(name, Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
