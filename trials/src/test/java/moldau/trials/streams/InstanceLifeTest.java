@@ -1,6 +1,9 @@
 package moldau.trials.streams;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import moldau.client.TopicPartition;
 import moldau.client.common.metrics.Sensor;
+import moldau.client.common.serialization.ByteArrayDeserializer;
+import moldau.client.consumer.Consumer;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.ConsumerRecords;
+import moldau.client.consumer.KafkaConsumer;
 import moldau.streams.KafkaClientSupplier;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StoreQueryParameters;
@@ -298,5 +307,46 @@ class InstanceLifeTest {
                 expected.get(each.metricName().group() + " " + each.metricName().name()))).count() == expected.size());
         streams.close();
         assertEquals(Map.of(), streams.metrics());
+    }
+
+    @Test
+    void aStoreIsMadeAnewWhenItsChangelogLosesWhatWasRestored() throws Exception {
+        lab.create("cut", 1);
+        lab.create("cut-store-changelog", 1);
+        lab.write("cut-store-changelog", "a=1", "b=2");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("cut").toTable(Materialized.as("store"));
+        KafkaClientSupplier supplier = new DefaultKafkaClientSupplier() {
+            @Override
+            public Consumer<byte[], byte[]> getRestoreConsumer(Map<String, Object> config) {
+                return new ReaderOfACutLog(config, new TopicPartition("cut-store-changelog", 0));
+            }
+        };
+
+        KafkaStreams streams = made(new KafkaStreams(builder.build(), settings("cut"), supplier));
+        streams.start();
+
+        Lab.until("restored", () -> "2".equals(stored(streams, "store", "b")));
+        assertNull(stored(streams, "store", "lost"));
+    }
+
+    /// Brings a record at offset 0 that the log does not have, and then goes back to read the log.
+    private static final class ReaderOfACutLog extends KafkaConsumer<byte[], byte[]> {
+        private final TopicPartition partition;
+        private int polls;
+
+        ReaderOfACutLog(Map<String, Object> config, TopicPartition partition) {
+            super(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            this.partition = partition;
+        }
+
+        @Override
+        public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+            if (++polls <= 2) seek(partition, polls == 1 ? 1 : 0);
+            if (polls > 1) return super.poll(timeout);
+            byte[] lost = "lost".getBytes(StandardCharsets.UTF_8);
+            var record = new ConsumerRecord<>(partition.topic(), 0, 0, lost, lost);
+            return new ConsumerRecords<>(Map.of(partition, List.of(record)), Map.of());
+        }
     }
 }

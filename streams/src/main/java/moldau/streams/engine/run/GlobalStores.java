@@ -52,6 +52,8 @@ final class GlobalStores implements Runnable {
     private volatile boolean isEnding;
     private volatile TaskConsumer consumer;
     private StreamTask task;
+    /// Whether the stores have records that their topics have lost.
+    private boolean areAheadOfLogs;
 
     /// @param failed is told what ended the thread, once the stores have been filled
     GlobalStores(Application application, TopologyPlan plan, Consumer<Throwable> failed) {
@@ -161,10 +163,16 @@ final class GlobalStores implements Runnable {
                 listener.onBatchRestored(input, inputs.get(input), applied.get(input), each.records().size());
             }
             for (TopicPartition each : List.copyOf(counts.keySet())) {
-                if (reader.position(each) < ends.get(each)) continue;
+                if (!hasReached(reader, each, ends.get(each))) continue;
                 listener.onRestoreEnd(each, inputs.get(each), counts.remove(each));
             }
         }
+    }
+
+    /// A topic that was cut since its `end` was looked up may never reach it again.
+    private static boolean hasReached(TaskConsumer reader, TopicPartition input, long end) {
+        long position = reader.position(input);
+        return position >= end || reader.lag(input) == 0 && position >= reader.endOffsets(List.of(input)).get(input);
     }
 
     private void follow(TaskConsumer reader) {
@@ -185,6 +193,12 @@ final class GlobalStores implements Runnable {
         application.metrics().tick(application.world().clock().nowMs());
         long nowMs = application.hooks().wallMs().getAsLong();
         for (PolledRecords each : came) {
+            if (each.records().getFirst().offset() <= applied.getOrDefault(each.partition(), -1L)) {
+                // Tasks are reading them, so they cannot be emptied now.
+                LOG.warn("{} has lost records that the global store {} has. The global stores are made anew when the"
+                        + " instance is closed and started again", each.partition(), inputs.get(each.partition()));
+                areAheadOfLogs = true;
+            }
             task.add(each.partition(), each.records());
             while (task.buffered(each.partition()) > 0) task.process(nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
@@ -210,7 +224,7 @@ final class GlobalStores implements Runnable {
         try {
             Cleanup cleanup = new Cleanup();
             if (isClean) cleanup.run(this::checkpoint);
-            cleanup.run(() -> task.close(isClean));
+            cleanup.run(areAheadOfLogs ? task::closeAndWipe : () -> task.close(isClean));
             cleanup.rethrow();
         } catch (Throwable failure) {
             LOG.error("The global stores could not be closed", failure);

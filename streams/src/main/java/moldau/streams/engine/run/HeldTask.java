@@ -27,6 +27,8 @@ final class HeldTask {
     Stage stage;
     /// Whether its changelogs are being read for this stage, and its inputs are where the group has got to.
     boolean isPrepared;
+    /// Whether its stores have records that their changelogs have lost. It never runs with them.
+    boolean isAheadOfLog;
     /// Inputs that the consumer holds back, since enough of their records are here.
     final Set<TopicPartition> full = new HashSet<>();
     /// How many records it processes in its next turn.

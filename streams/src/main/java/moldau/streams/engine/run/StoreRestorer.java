@@ -28,8 +28,7 @@ import moldau.streams.processor.TaskId;
 /// Fills the stores of one thread's tasks from their changelogs: those of tasks that are to run up to
 /// the end, those of standby tasks for as long as they are here.
 final class StoreRestorer implements AutoCloseable {
-    /// How often standby tasks ask how far they may read inputs that are changelogs: as often as the group commits,
-    /// within these bounds.
+    /// How often it is asked how far changelogs are to be read: as often as the group commits, within these bounds.
     private static final long ASK_MS_MIN = 200;
     private static final long ASK_MS_MAX = 5_000;
     /// That a store of the program's own gets on standby between two notes of how far it is.
@@ -110,11 +109,29 @@ final class StoreRestorer implements AutoCloseable {
         return committed.containsKey(input) ? committed.get(input).offset() : 0;
     }
 
-    /// A store whose changelog is an input has no more of it than the group has committed, also on standby.
-    private void followCommits() {
+    private void askInTime() {
         long nowMs = application.world().clock().nowMs();
         if (nowMs < askAtMs) return;
         askAtMs = nowMs + Math.clamp(application.config().commitIntervalMs(), ASK_MS_MIN, ASK_MS_MAX);
+        followCommits();
+        followEnds();
+    }
+
+    /// A changelog that was cut since its end was looked up may never reach that end again.
+    private void followEnds() {
+        List<TopicPartition> stalled = replays.values().stream()
+                .filter(each -> !each.isStandby && !each.isDone() && consumer.lag(each.changelog) == 0)
+                .map(each -> each.changelog).toList();
+        if (stalled.isEmpty()) return;
+        application.admin().offsets(stalled, Admin.LATEST).forEach((changelog, end) -> {
+            Replay replay = replays.get(changelog);
+            replay.held.isAheadOfLog |= end < replay.next;
+            replay.end = Math.min(replay.end, end);
+        });
+    }
+
+    /// A store whose changelog is an input has no more of it than the group has committed, also on standby.
+    private void followCommits() {
         List<Replay> bounded = replays.values().stream().filter(each -> each.isSource && each.isStandby).toList();
         if (bounded.isEmpty()) return;
         Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
@@ -198,7 +215,7 @@ final class StoreRestorer implements AutoCloseable {
 
     /// Whether the stores of a task that is to run are complete.
     boolean isComplete(HeldTask held) {
-        return of(held).stream().allMatch(Replay::isDone);
+        return !held.isAheadOfLog && of(held).stream().allMatch(Replay::isDone);
     }
 
     /// Reads on for a while.
@@ -206,22 +223,28 @@ final class StoreRestorer implements AutoCloseable {
     /// @return whether records came
     boolean step(Duration timeout) {
         if (replays.isEmpty()) return false;
-        followCommits();
+        askInTime();
         long fromNanos = application.world().clock().nowNanos();
         List<PolledRecords> came = consumer.poll(timeout);
         meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);
         for (PolledRecords each : came) apply(replays.get(each.partition()), each.records());
         for (Replay each : replays.values()) {
-            if (each.isStandby && !each.isSource) continue;
+            boolean isEndless = each.isStandby && !each.isSource;
+            // Without a lag the position may have to be looked up first.
+            if (isEndless && consumer.lag(each.changelog) < 0) continue;
+            long position = consumer.position(each.changelog);
+            each.held.isAheadOfLog |= position < each.next;
             // Gaps at the end, such as markers of transactions, are passed over without records.
-            each.next = Math.max(each.next, Math.min(each.end, consumer.position(each.changelog)));
+            if (!isEndless) each.next = Math.max(each.next, Math.min(each.end, position));
         }
         progress.told(replays.values());
         return !came.isEmpty();
     }
 
     private void apply(Replay replay, List<ConsumerRecord<byte[], byte[]>> records) {
-        assert records.getFirst().offset() >= replay.begunAt : replay.changelog + " is read from before its start";
+        // The consumer goes back where a log was cut. What the store has of the lost records cannot be taken out.
+        replay.held.isAheadOfLog |= records.getFirst().offset() < replay.next;
+        if (replay.held.isAheadOfLog) return;
         List<ConsumerRecord<byte[], byte[]>> due = records;
         if (records.getLast().offset() >= replay.end) {
             due = new ArrayList<>();

@@ -47,7 +47,7 @@ final class TaskCommitter {
         List<HeldTask> due = new ArrayList<>();
         for (HeldTask each : tasks) {
             if (!each.isRunning()) continue;
-            passGaps(each, deleted);
+            followPositions(each, deleted);
             if (each.task.hasProgressed()) due.add(each);
         }
         if (due.isEmpty()) return Map.of();
@@ -82,11 +82,13 @@ final class TaskCommitter {
     }
 
     /// Markers of transactions and aborted records count as done, or the group would seem to lag for ever.
-    private void passGaps(HeldTask held, Set<TopicPartition> deleted) {
+    /// Where the log was cut, the group goes back with the consumer, even if no record has come since.
+    private void followPositions(HeldTask held, Set<TopicPartition> deleted) {
         for (TopicPartition input : held.task.inputs()) {
             // Without a lag the position may have to be looked up first.
             if (deleted.contains(input) || consumer.lag(input) < 0) continue;
             long position = consumer.position(input);
+            held.task.cutAt(input, position);
             if (position > Math.max(0, held.progress.committedOffsets().get(input))) {
                 held.task.position(input, position);
             }

@@ -140,6 +140,7 @@ final class TaskWork {
             tasks.startComplete(false);
             restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
             readOn(coming, nowMs);
+            tasks.wipeThoseAheadOfLogs();
             if (restorer.hasCaughtUp()) watch.copiesCaughtUp();
         }
         if (nowMs >= tellMovesAtMs) {

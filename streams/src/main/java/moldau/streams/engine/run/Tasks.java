@@ -378,6 +378,15 @@ final class Tasks {
         }
     }
 
+    /// Has the state made anew of tasks whose changelogs were cut while they were read. Running tasks go on.
+    void wipeThoseAheadOfLogs() {
+        for (HeldTask each : held.values().stream().filter(it -> it.isAheadOfLog).toList()) {
+            LOG.warn("The state of task {} has records that its changelog has lost: it is made anew", each.id);
+            isWaiting = true;
+            wipe(each);
+        }
+    }
+
     /// Drops tasks whose state is not what it should be, to open them anew. Under exactly-once all that run go with
     /// them, for one transaction has what they all did.
     void revive(Set<TaskId> corrupted) {

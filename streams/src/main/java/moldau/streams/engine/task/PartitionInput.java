@@ -57,13 +57,21 @@ final class PartitionInput {
     }
 
     void add(List<ConsumerRecord<byte[], byte[]>> records) {
-        assert records.isEmpty() || waiting.isEmpty() || waiting.getLast().offset() < records.getFirst().offset()
-                : "records of " + partition + " come twice or out of order";
         for (ConsumerRecord<byte[], byte[]> each : records) {
             waiting.add(each);
             waitingBytes += bytes(each);
         }
         advance();
+    }
+
+    /// Forgets what came from `offset` on, which the log does not have any more. Were it processed, its offsets would
+    /// be committed, and a restart would pass over the records that have taken its place.
+    void cutAt(long offset) {
+        while (!waiting.isEmpty() && waiting.getLast().offset() >= offset) waitingBytes -= bytes(waiting.removeLast());
+        if (offset >= next) return;
+        if (head != null && head.offset() >= offset) clear();
+        next = offset;
+        task.progressed();
     }
 
     private static long bytes(ConsumerRecord<byte[], byte[]> raw) {

@@ -160,13 +160,23 @@ public final class StreamTask {
         if (inputs.add(partition)) open(partition, source);
     }
 
-    /// Queues records of a partition, in the order of their offsets.
+    /// Queues records of a partition, in the order of their offsets. They take the place of those that came with these
+    /// or later offsets.
     public void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        if (!records.isEmpty()) cutAt(partition, records.getFirst().offset());
         PartitionInput inlet = byPartition.get(partition);
         boolean wasEmpty = inlet.isEmpty();
         inlet.add(records);
         inlet.deadlineMs = -1;
         if (wasEmpty && !inlet.isEmpty()) ready.add(inlet);
+    }
+
+    /// Tells where the consumer reads on. That is before the end of what it has brought if the log was cut.
+    public void cutAt(TopicPartition partition, long offset) {
+        PartitionInput inlet = byPartition.get(partition);
+        boolean wasEmpty = inlet.isEmpty();
+        inlet.cutAt(offset);
+        if (!wasEmpty && inlet.isEmpty()) ready.remove(inlet);
     }
 
     /// How many records of a partition wait.

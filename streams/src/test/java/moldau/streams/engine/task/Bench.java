@@ -71,6 +71,11 @@ public final class Bench implements TaskOutput {
                 record(topic, offset, key.getBytes(), value.getBytes(), timestampMs)));
     }
 
+    /// The topic loses its records from `offset` on.
+    void cut(String topic, long offset) {
+        offsets.put(new TopicPartition(topic, 0), offset);
+    }
+
     private static ConsumerRecord<byte[], byte[]> record(
             String topic, long offset, byte[] key, byte[] value, long timestampMs) {
         return new ConsumerRecord<>(topic, 0, offset, timestampMs, TimestampType.CREATE_TIME,

@@ -126,6 +126,50 @@ class StreamTaskTest {
     }
 
     @Test
+    void recordsThatTheLogHasLostGiveWayToThoseInTheirPlace() {
+        for (int cut = 0; cut < 4; cut++) {
+            Bench bench = new Bench(directory);
+            StreamTask task = bench.task(copy("a", "b"));
+            task.activate(0);
+            caughtUp(task, true);
+            for (int i = 0; i < 4; i++) bench.add(task, "a", "old" + i, i);
+            task.process(0);
+
+            bench.cut("a", cut);
+            bench.add(task, "a", "new", 9);
+
+            TopicPartition a = new TopicPartition("a", 0);
+            assertEquals(Math.min(cut, 1), task.committable().get(a).offset());
+            processAll(task, 0);
+            var expected = new ArrayList<>(List.of("out:old0", "out:old1", "out:old2").subList(0, Math.max(cut, 1)));
+            expected.add("out:new");
+            assertEquals(expected, bench.sent);
+            assertEquals(cut + 1, task.committable().get(a).offset());
+            assertEquals(0, task.bufferedBytes());
+        }
+    }
+
+    @Test
+    void aCutIsCommittedThoughNoRecordHasComeSince() {
+        Bench bench = new Bench(directory);
+        StreamTask task = bench.task(copy("a", "b"));
+        task.activate(0);
+        caughtUp(task, true);
+        TopicPartition a = new TopicPartition("a", 0);
+        for (int i = 0; i < 3; i++) bench.add(task, "a", "old" + i, i);
+        task.process(0);
+        task.process(0);
+        task.committed();
+        task.cutAt(a, 3);
+        assertEquals(Map.of(), task.committable());
+
+        task.cutAt(a, 1);
+
+        assertEquals(1, task.committable().get(a).offset());
+        assertFalse(task.process(0));
+    }
+
+    @Test
     void streamTimeIsWhatWasCommitted() {
         Bench bench = new Bench(directory);
         List<Long> punctuated = new ArrayList<>();
