@@ -1,13 +1,17 @@
 package moldau.trials.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import moldau.client.Consumer;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -33,6 +37,8 @@ class UncleanElectionTest {
     Path dir;
 
     private ThreeBrokers cluster;
+    /// Ours, which has read the record that is lost.
+    private Consumer reader;
 
     @BeforeEach
     void onlyTheDeadReplicaHasAll() throws Exception {
@@ -42,6 +48,9 @@ class UncleanElectionTest {
         cluster.broker(2).kill();
         cluster.await("u", each -> each.isr().size() == 1);
         cluster.produce("u", "lost");
+        reader = Consumer.open(Map.of("bootstrap.servers", cluster.bootstrap(), "auto.offset.reset", "earliest"));
+        reader.assign(List.of(new moldau.client.TopicPartition("u", 0)));
+        assertEquals(List.of("kept", "lost"), readOn(2));
         cluster.broker(1).kill();
         cluster.await("u", each -> each.leader() == null);
         cluster.broker(2).start();
@@ -49,6 +58,7 @@ class UncleanElectionTest {
 
     @AfterEach
     void close() {
+        if (reader != null) reader.close();
         cluster.close();
     }
 
@@ -75,10 +85,19 @@ class UncleanElectionTest {
         }
     }
 
-    /// The old leader cuts off what it alone had, and follows.
+    private List<String> readOn(int count) {
+        var found = new ArrayList<String>();
+        while (found.size() < count) {
+            reader.poll(Duration.ofMillis(100)).forEach(each -> found.add(new String(each.value(), UTF_8)));
+        }
+        return found;
+    }
+
+    /// The reader goes back for the record in its place. The old leader cuts off what it alone had, and follows.
     private void goesOnWithoutTheLostRecord() throws Exception {
         cluster.await("u", each -> each.leader() != null && each.leader().id() == 2);
         cluster.produce("u", "after");
+        assertEquals(List.of("after"), readOn(1));
         cluster.broker(1).start();
         cluster.await("u", each -> each.isr().size() == 2);
 
