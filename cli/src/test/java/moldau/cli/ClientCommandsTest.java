@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +18,7 @@ import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +31,9 @@ class ClientCommandsTest {
     static Path folder;
 
     private static Server server;
+
+    @AutoClose
+    private final Socket held = new Socket();
 
     @BeforeAll
     static void start() {
@@ -56,10 +59,11 @@ class ClientCommandsTest {
         return said.out();
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+    /// The system gives a bound port to nobody else who wants a free one, yet lets a node listen there.
+    private int freePort() throws IOException {
+        held.setReuseAddress(true);
+        held.bind(null);
+        return held.getLocalPort();
     }
 
     @Test

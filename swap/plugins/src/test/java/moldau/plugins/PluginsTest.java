@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
@@ -71,6 +69,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class PluginsTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final Socket HELD = new Socket();
 
     @TempDir
     static Path dir;
@@ -83,9 +82,10 @@ class PluginsTest {
     @BeforeAll
     static void start() throws IOException {
         folder = PluginJars.make(dir);
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            controller = "127.0.0.1:" + free.getLocalPort();
-        }
+        // The system gives a bound port to nobody else who wants a free one, yet lets the node listen there.
+        HELD.setReuseAddress(true);
+        HELD.bind(null);
+        controller = "127.0.0.1:" + HELD.getLocalPort();
         Map<String, String> both = settings("first", "controller.quorum.bootstrap.servers", controller);
         both.putAll(Map.of(
                 "authorizer.class.name", "acme.teams.Teams$Rules",
@@ -112,7 +112,8 @@ class PluginsTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
+        HELD.close();
         if (second != null) second.close();
         first.close();
         assertEquals("yes", System.getProperty("acme.closed.1"));
