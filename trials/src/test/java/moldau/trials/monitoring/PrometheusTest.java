@@ -39,6 +39,9 @@ class PrometheusTest {
     Path home;
 
     private final String address = "127.0.0.1:" + FreePort.next();
+    /// The time of the scrape that all queries are about. A later one may take more than its second, and then has no
+    /// series at all.
+    private String moment;
 
     @Test
     void everyQueryOfBoardsAndRulesFindsWhatANodeTells() throws Exception {
@@ -71,11 +74,17 @@ class PrometheusTest {
                 .redirectOutput(home.resolve("said.txt").toFile()).start();
     }
 
-    /// Often enough for rates, and since the node had its first look.
+    /// Often enough for rates, since the node had its first look, in time for the lags, and with all rules looked at.
     private boolean hasScraped() {
         try {
+            List<String> last = texts(get("query?query=timestamp(up)"), "value");
+            if (last.isEmpty()) return false;
+            moment = last.getFirst();
             return !values("ALERTS{alertname=\"GroupFallsBehind\",subject=\"readers\",alertstate=\"firing\"}"
-                    + " and on (job) count_over_time(moldau_warning[1m]) > 1").isEmpty();
+                    + " and on (job) count_over_time(moldau_warning[1m]) > 1 and on (job) up == 1"
+                    + " and on (job) kafka_consumergroup_lag_seconds"
+                    + " and on (job) count_over_time(kafka_consumergroup_lag_seconds[1m]) > 1").isEmpty()
+                    && !texts(get("rules"), "health").contains("unknown");
         } catch (IOException starting) {
             return false;
         }
@@ -135,11 +144,12 @@ class PrometheusTest {
         return WatchedNode.get(URI.create("http://" + address + "/api/v1/" + path));
     }
 
-    /// Of each series that a query gives now.
+    /// Of each series that a query gives at the [#moment].
     ///
     /// @throws IOException if Prometheus does not take it
     private List<String> values(String query) throws IOException {
-        return texts(get("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)), "value");
+        return texts(get("query?time=" + moment + "&query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)),
+                "value");
     }
 
     /// The first text in each property of that name, wherever it is.

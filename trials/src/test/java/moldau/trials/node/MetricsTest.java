@@ -131,6 +131,11 @@ class MetricsTest {
             assertEquals(1, told.one("kafka_controller_kafkacontroller_activecontrollercount"));
 
             String of = "{consumergroup=\"readers\",topic=\"clicks\",partition=\"0\"}";
+            // The lag is left out of an answer for which it comes too late.
+            while (!told.values().containsKey("kafka_consumergroup_lag_seconds" + of)) {
+                NodeProcess.pause();
+                told = Scrape.of(pages);
+            }
             assertEquals(READ, told.one("kafka_consumergroup_current_offset" + of));
             assertEquals(RECORDS - READ, told.one("kafka_consumergroup_lag" + of));
             double seconds = told.one("kafka_consumergroup_lag_seconds" + of);

@@ -2,6 +2,9 @@ package moldau.trials.node;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import moldau.trials.nodes.JavaCommand;
 /// Our node in a process of its own: on free ports, on a directory that outlives it.
 public final class NodeProcess implements AutoCloseable {
     private static final long START_SECONDS_MAX = 60;
+    private static final String PAGES = "moldau.http.listeners=";
 
     private final Path home;
     private final int port;
@@ -52,7 +56,7 @@ public final class NodeProcess implements AutoCloseable {
         return this;
     }
 
-    /// Starts and waits until it says that it has.
+    /// Starts and waits until it says that it has, and for its pages, which come a moment later.
     ///
     /// @param more lines of server.properties
     public NodeProcess start(String... more) {
@@ -66,6 +70,7 @@ public final class NodeProcess implements AutoCloseable {
                     .redirectOutput(log().toFile())
                     .start();
             awaitLine("Kafka Server started");
+            for (String each : more) if (each.startsWith(PAGES)) awaitPages(URI.create(each.substring(PAGES.length())));
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -126,11 +131,30 @@ public final class NodeProcess implements AutoCloseable {
         return process;
     }
 
-    private void awaitLine(String line) throws IOException {
+    /// Waits until the present life has said this.
+    public void awaitLine(String line) throws IOException {
+        await("say: " + line, () -> text().contains(line));
+    }
+
+    private void awaitPages(URI at) throws IOException {
+        await("listen at " + at, () -> {
+            try (var socket = new Socket(at.getHost(), at.getPort())) {
+                return socket.isConnected();
+            } catch (ConnectException notYet) {
+                return false;
+            }
+        });
+    }
+
+    private interface Sign {
+        boolean isThere() throws IOException;
+    }
+
+    private void await(String what, Sign sign) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
-        while (!Files.readString(log()).contains(line)) {
+        while (!sign.isThere()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
-                throw new AssertionError("the node did not start:\n" + Files.readString(log()));
+                throw new AssertionError("the node did not " + what + "\n" + text());
             }
             pause();
         }

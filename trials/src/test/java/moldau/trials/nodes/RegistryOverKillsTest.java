@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
@@ -17,8 +18,6 @@ import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaStore;
 import moldau.trials.nodes.Member.Make;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,11 +55,11 @@ class RegistryOverKillsTest {
                 String prefix = "N" + writers.size() + "_";
                 writers.add(threads.submit(() -> write(each, prefix)));
             }
-            try (Admin admin = cluster.admin()) {
+            try {
                 for (int kill = 0; kill < KILLS; kill++) {
                     awaitMore();
-                    while (partition(admin).isr().size() < 3) Member.pause();
-                    Member leader = cluster.broker(partition(admin).leader().id());
+                    cluster.await(SchemaStore.TOPIC, each -> each.isr().size() == 3);
+                    Member leader = cluster.broker(cluster.leader(SchemaStore.TOPIC, 0));
                     leader.kill();
                     awaitMore();
                     leader.start();
@@ -71,15 +70,21 @@ class RegistryOverKillsTest {
             }
             for (Future<?> each : writers) each.get();
             for (RegistryClient each : registries) {
-                given.forEach((id, name) -> assertEquals(text(name), each.byId(id, "").text()));
+                given.forEach((id, name) -> assertEquals(text(name), textOf(each, id)));
             }
             System.out.println(given.size() + " schemas over " + KILLS + " kills");
         }
     }
 
-    private static TopicPartitionInfo partition(Admin admin) throws Exception {
-        return admin.describeTopics(List.of(SchemaStore.TOPIC)).allTopicNames().get().get(SchemaStore.TOPIC)
-                .partitions().getFirst();
+    /// A node that has just started opens its registry a moment after it has said so.
+    private static String textOf(RegistryClient registry, int id) {
+        for (long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1); ; Member.pause()) {
+            try {
+                return registry.byId(id, "").text();
+            } catch (RegistryError e) {
+                if (e.status() < 500 || System.nanoTime() > deadline) throw e;
+            }
+        }
     }
 
     private void awaitMore() throws Exception {

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.CookieManager;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,6 +28,7 @@ import moldau.client.TopicPartition;
 import moldau.trials.node.Browser;
 import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.Member;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
@@ -94,18 +93,6 @@ class ConsoleLogInTest {
                     "sales", PatternType.LITERAL.code(), "User:ann", "*", AclOperation.WRITE.code(),
                     AclPermission.ALLOW.code()))), CreateAclsResponse.class);
             admin.groups().commit("readers", Map.of(new TopicPartition("orders", 0), 1L));
-        }
-        awaitPages();
-    }
-
-    /// They come a moment after the node.
-    private static void awaitPages() throws Exception {
-        while (true) {
-            try (var _ = new Socket("127.0.0.1", URI.create(pages).getPort())) {
-                return;
-            } catch (ConnectException notYet) {
-                Thread.sleep(20);
-            }
         }
     }
 
@@ -237,9 +224,9 @@ class ConsoleLogInTest {
     void whoWatchesOverItNeedsNoPassword() throws Exception {
         try (var watcher = new Visitor()) {
             assertEquals("well\n", watcher.get("/health").body());
-            String told = watcher.get("/metrics").body();
-            assertTrue(told.contains("kafka_consumergroup_lag{consumergroup=\"readers\",topic=\"orders\","),
-                    told.lines().filter(each -> each.contains("consumergroup")).toList().toString());
+            // The lag is left out of an answer for which it comes too late.
+            String lag = "kafka_consumergroup_lag{consumergroup=\"readers\",topic=\"orders\",";
+            while (!watcher.get("/metrics").body().contains(lag)) Member.pause();
         }
     }
 }

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node that speaks TLS on all its listeners, the controller's too, with Apache Kafka's client and ours.
 class TlsTest {
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration SHORT = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     /// Larger than many records of TLS, and read from a file.
     private static final byte[] LARGE = new byte[900_000];
 
@@ -181,9 +181,7 @@ class TlsTest {
             assertThrows(RuntimeException.class, admin::topics);
         }
 
-        String log = node.text();
-        assertTrue(log.contains("on the listener SSL: it does not speak TLS here but something else, "
-                + "such as plain text"), log);
+        node.awaitLine("on the listener SSL: it does not speak TLS here but something else, such as plain text");
     }
 
     private static Map<String, Object> theirs(Pems trusted) {
@@ -205,7 +203,7 @@ class TlsTest {
         try (var consumer = new KafkaConsumer<>(
                 theirs(pems), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic));
-            long deadline = System.nanoTime() + SHORT.toNanos();
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (values.size() < count && System.nanoTime() < deadline) {
                 consumer.poll(POLL).forEach(each -> values.add(each.value()));
             }
@@ -218,7 +216,7 @@ class TlsTest {
         try (Consumer consumer = Consumer.open(ours(pems))) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             consumer.seekToBeginning(List.of(new TopicPartition(topic, 0)));
-            long deadline = System.nanoTime() + SHORT.toNanos();
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (values.size() < count && System.nanoTime() < deadline) {
                 for (Received each : consumer.poll(POLL)) values.add(each.value());
             }
