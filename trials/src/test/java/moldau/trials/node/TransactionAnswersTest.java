@@ -10,6 +10,7 @@ import moldau.broker.metadata.Format;
 import moldau.trials.node.TransactionTalk.Producer;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
+import moldau.trials.nodes.NewLeaders;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -65,6 +66,7 @@ class TransactionAnswersTest {
     private static List<String> play(Member node, String topic, Scene scene) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
             admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1))).all().get();
+            NewLeaders.await(admin, topic, 2);
         }
         int port = Integer.parseInt(node.bootstrap().split(":")[1]);
         try (var talk = new TransactionTalk(port, topic)) {

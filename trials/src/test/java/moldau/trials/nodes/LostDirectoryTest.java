@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -75,10 +74,7 @@ class LostDirectoryTest {
     private static void create(ThreeBrokers brokers) throws Exception {
         var assignment = new TreeMap<Integer, List<Integer>>();
         for (int i = 0; i < PARTITIONS; i++) assignment.put(i, i % 2 == 0 ? List.of(1, 2, 3) : List.of(2, 3, 1));
-        try (Admin admin = brokers.admin()) {
-            admin.createTopics(List.of(new NewTopic("t", assignment)
-                    .configs(Map.of("min.insync.replicas", "2", "segment.ms", "500")))).all().get();
-        }
+        brokers.create("t", assignment, Map.of("min.insync.replicas", "2", "segment.ms", "500"));
     }
 
     private static LogDirDescription describe(ThreeBrokers brokers, Path directory) throws Exception {

@@ -64,15 +64,18 @@ class RenewalTest {
                 Admin admin = Admin.create(inside(one))) {
             admin.createTopics(List.of(new NewTopic("kept", Map.of(0, List.of(1, 2)))
                     .configs(Map.of("min.insync.replicas", "2")))).all().get();
-            password(admin, "first");
+            NewLeaders.await(admin, "kept", 1);
+            password(admin, "first", one, two);
 
             var before = writer(client(one, "first"));
             var read = new ArrayList<Integer>();
             Thread reading = Thread.ofVirtual().start(() -> read(client(one, "first"), read));
+            // Both have logged in by then, as they could not with the first password later.
+            while (reading.isAlive() && !before.isDone() && size(read) == 0) Member.pause();
             List<BigInteger> old = List.of(serial(one), serial(two));
             for (int id = 0; id <= NODES; id++) renew(id);
             while (serial(one).equals(old.getFirst()) || serial(two).equals(old.getLast())) Member.pause();
-            password(admin, "second");
+            password(admin, "second", one, two);
             assertThrows(Refused.class, () -> ask(one, "first"));
             var after = writer(client(one, "second"));
             TimeUnit.SECONDS.sleep(2);
@@ -141,9 +144,20 @@ class RenewalTest {
         }
     }
 
-    private static void password(Admin admin, String password) throws Exception {
+    /// Only the broker that was asked knows of it with the answer, so all are waited for.
+    private void password(Admin admin, String password, RunningNode... brokers) throws Exception {
         admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice",
                 new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), password))).all().get();
+        for (RunningNode each : brokers) while (!comesIn(each, password)) Member.pause();
+    }
+
+    private boolean comesIn(RunningNode node, String password) {
+        try {
+            ask(node, password);
+            return true;
+        } catch (Refused notYet) {
+            return false;
+        }
     }
 
     private void ask(RunningNode node, String password) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Wish;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +76,8 @@ class SecureMixedTest {
                 admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice",
                         new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "secret"))).all().get();
             }
+            // A producer gives up at a broker that has not heard of its user yet.
+            for (Member each : List.of(ours, theirs)) while (!letsAliceIn(each)) Member.pause();
             for (Member each : List.of(ours, theirs)) {
                 var settings = client(each, "SCRAM-SHA-512", "scram.Scram", "alice");
                 try (var producer = new KafkaProducer<>(
@@ -84,6 +88,16 @@ class SecureMixedTest {
                     }
                 }
             }
+        }
+    }
+
+    private boolean letsAliceIn(Member broker) throws Exception {
+        try (Admin admin = Admin.create(client(broker, "SCRAM-SHA-512", "scram.Scram", "alice"))) {
+            admin.describeCluster().nodes().get();
+            return true;
+        } catch (ExecutionException refused) {
+            if (refused.getCause() instanceof SaslAuthenticationException) return false;
+            throw refused;
         }
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -84,21 +82,19 @@ final class ThreeBrokers implements AutoCloseable {
         for (int i = 0; i < partitions; i++) {
             assignment.put(i, List.of(1 + i % 3, 1 + (i + 1) % 3, 1 + (i + 2) % 3));
         }
-        try (Admin admin = admin()) {
-            admin.createTopics(List.of(new NewTopic(topic, assignment)
-                    .configs(Map.of("min.insync.replicas", "2")))).all().get();
-            // A leader that gets ready between two batches takes the second, and the first is out of order.
-            var ends = new HashMap<TopicPartition, OffsetSpec>();
-            for (int at = 0; at < partitions; at++) ends.put(new TopicPartition(topic, at), OffsetSpec.latest());
-            awaitAnswer(admin, ends);
-        }
+        create(topic, assignment, Map.of("min.insync.replicas", "2"));
     }
 
     /// @param replicas of its one partition, the leader first
     void create(String topic, List<Integer> replicas, int minIsr) throws Exception {
+        create(topic, Map.of(0, replicas), Map.of("min.insync.replicas", "" + minIsr));
+    }
+
+    /// Returns when all its leaders answer.
+    void create(String topic, Map<Integer, List<Integer>> assignment, Map<String, String> configs) throws Exception {
         try (Admin admin = admin()) {
-            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, replicas))
-                    .configs(Map.of("min.insync.replicas", "" + minIsr)))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, assignment).configs(configs))).all().get();
+            NewLeaders.await(admin, topic, assignment.size());
         }
     }
 
@@ -160,18 +156,6 @@ final class ThreeBrokers implements AutoCloseable {
             consumer.commitSync();
         }
         return missing;
-    }
-
-    private static void awaitAnswer(Admin admin, Map<TopicPartition, OffsetSpec> ends) throws Exception {
-        for (int tries = 1; ; tries++) {
-            try {
-                admin.listOffsets(ends).all().get();
-                return;
-            } catch (ExecutionException unknownYet) {
-                if (tries == 1_000) throw unknownYet;
-                Member.pause();
-            }
-        }
     }
 
     /// Reads partition 0 from where it starts, from the replica in a rack alone.

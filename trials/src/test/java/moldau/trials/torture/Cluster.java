@@ -18,6 +18,7 @@ import moldau.broker.metadata.Format;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
 import moldau.trials.nodes.Member.Make;
+import moldau.trials.nodes.NewLeaders;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -248,6 +249,7 @@ final class Cluster implements AutoCloseable {
         var topic = new NewTopic(TOPIC, assignment)
                 .configs(Map.of("min.insync.replicas", "" + Math.min(2, brokers.size())));
         admin().createTopics(List.of(topic)).all().get();
+        NewLeaders.await(admin(), TOPIC, assignment.size());
     }
 
     Admin admin() {
