@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import moldau.client.Admin;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.node.NodeProcess;
+import moldau.trials.nodes.Member;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
@@ -68,9 +71,16 @@ class HeldBackTest {
             producer.send(new ProducerRecord<>(TOPIC, 1, longAgoMs, null, "open"));
             producer.flush();
             String open = described();
-            assertTrue(open.contains("partition 1 at 0, for 6"), open);
+            Matcher age = Pattern.compile("partition 1 at 0, for (\\d+) s").matcher(open);
+            assertTrue(age.find(), open);
+            long seconds = Long.parseLong(age.group(1));
+            assertTrue(seconds >= 60 && seconds <= (System.currentTimeMillis() - longAgoMs) / 1_000, open);
             assertTrue(open.contains("moldau txn abort cashier"), open);
             producer.commitTransaction();
+        }
+        // A commit is answered before its markers are written.
+        while (!admin.transactions().describe("cashier").transaction().transactionState().equals("CompleteCommit")) {
+            Member.pause();
         }
         assertFalse(described().contains("held back"));
     }

@@ -1,6 +1,7 @@
 package moldau.trials.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.kafka.clients.admin.TransactionState.COMPLETE_COMMIT;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ final class LiveMembers implements AutoCloseable {
             try (var producer = open.remove(words[1])) {
                 producer.commitTransaction();
             }
+            awaitComplete(words[1]);
             return;
         }
         if (words[0].equals("-")) {
@@ -102,6 +104,19 @@ final class LiveMembers implements AutoCloseable {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>(topic, 0, null, id.getBytes(UTF_8)));
         producer.flush();
+    }
+
+    /// A commit is answered when it is decided, before its markers are written.
+    private void awaitComplete(String id) {
+        long deadline = System.currentTimeMillis() + PATIENCE_MS;
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node))) {
+            while (admin.describeTransactions(List.of(id)).description(id).get().state() != COMPLETE_COMMIT) {
+                if (System.currentTimeMillis() > deadline) throw new IllegalStateException(id + " is not complete");
+                Thread.sleep(20);
+            }
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void awaitSettled(String group) {

@@ -163,9 +163,10 @@ class ToolLinesTest {
                 .replaceAll("(Exception in thread \"main\" )?\\b(java|joptsimple|org\\.apache\\.kafka)[\\w.]+(Exception|Error): ", "");
     }
 
+    /// Only behind its host: a port may be 30000, as a timeout is.
     private static String withoutPort(String text, String address) {
         String port = address.substring(address.lastIndexOf(':') + 1);
-        return port.isEmpty() ? text : text.replaceAll("\\b" + port + "\\b", "PORT");
+        return port.isEmpty() ? text : text.replaceAll("(127\\.0\\.0\\.1(?::| +))" + port + "\\b", "$1PORT");
     }
 
     /// Apache's lists options in the order of their hash codes: another in each process.
