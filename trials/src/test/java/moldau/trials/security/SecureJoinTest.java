@@ -68,6 +68,9 @@ class SecureJoinTest {
             founder.process().destroyForcibly().waitFor();
             assertTrue(second.ok("topics").contains("clicks"));
             assertTrue(third.ok("topic", "describe", "clicks").contains("clicks"));
+            // Files come and go under nodes that run, above all while they elect.
+            second.close();
+            third.close();
             tokensAreInNoOtherFile(tokens, first.file("tokens"));
         }
     }

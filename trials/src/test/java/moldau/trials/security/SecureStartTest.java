@@ -83,6 +83,8 @@ class SecureStartTest {
         assertFalse(again.contains(password.group(1)), "the password is shown once");
         assertEquals(0, moldau("topics"), said);
         assertTrue(said.contains("clicks"), said);
+        // Files come and go under a node that runs.
+        node.stop();
         // What was shown once, on the first start's screen, is nowhere else.
         new Canary(password.group(1)).isNowhereIn(home, Set.of("said0"));
     }
