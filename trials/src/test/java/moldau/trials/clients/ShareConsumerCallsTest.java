@@ -54,6 +54,7 @@ import moldau.client.admin.Admin;
 import moldau.client.admin.NewTopic;
 import moldau.client.common.Uuid;
 import moldau.client.common.config.ConfigResource;
+import moldau.test.Moldau;
 
 /// Our share consumer on a node: what each call sends, returns and throws.
 @Timeout(120)
@@ -166,21 +167,32 @@ class ShareConsumerCallsTest {
         }
     }
 
+    /// The node's clock leaps, so that the lock can be long enough for any pause of this machine.
     @Test
     void aRenewedRecordStaysWithItsWorkerBeyondItsFirstLock() throws Exception {
-        queue("long", "a");
-        set("long", "share.record.lock.duration.ms", "3000");
-        try (var worker = worker("long", "share.acknowledgement.mode", "explicit")) {
-            ConsumerRecords<String, String> records = worker.poll(LONG);
-            for (long until = System.nanoTime() + 3_100_000_000L; System.nanoTime() < until; ) {
-                records.forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
-                records = worker.poll(SHORT);
-                assertTrue(records.isEmpty() || shown(records).equals("a#1"), shown(records));
+        try (var own = Moldau.builder().topic("long", 1).setting("group.share.record.lock.duration.ms", 60_000)
+                .setting("group.share.session.timeout.ms", 600_000)
+                .setting("group.share.max.session.timeout.ms", 600_000).start()) {
+            Map<String, Object> cluster = Map.of("bootstrap.servers", own.bootstrapServers());
+            try (Admin its = Admin.create(cluster);
+                    var writer = new KafkaProducer<>(cluster, new StringSerializer(), new StringSerializer())) {
+                set(its, "long", "share.auto.offset.reset", "earliest");
+                writer.send(new ProducerRecord<>("long", "a"));
             }
-            if (records.isEmpty()) records = worker.poll(LONG);
-            records.forEach(worker::acknowledge);
-            assertEquals("a#1", shown(records));
-            assertEquals(List.of(Optional.empty()), List.copyOf(worker.commitSync().values()));
+            try (var worker = worker("long", "bootstrap.servers", own.bootstrapServers(),
+                    "share.acknowledgement.mode", "explicit")) {
+                ConsumerRecords<String, String> records = worker.poll(LONG);
+                for (int leaps = 0; leaps < 3; leaps++) {
+                    own.clock().advance(Duration.ofSeconds(25));
+                    records.forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
+                    do {
+                        records = worker.poll(SHORT);
+                    } while (records.isEmpty());
+                    assertEquals("a#1", shown(records));
+                }
+                records.forEach(worker::acknowledge);
+                assertEquals(List.of(Optional.empty()), List.copyOf(worker.commitSync().values()));
+            }
         }
     }
 
@@ -300,7 +312,11 @@ class ShareConsumerCallsTest {
     }
 
     private static void set(String group, String key, String value) throws Exception {
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
+        set(admin, group, key, value);
+    }
+
+    private static void set(Admin by, String group, String key, String value) throws Exception {
+        by.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
                 List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
     }
 

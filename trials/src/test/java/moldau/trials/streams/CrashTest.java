@@ -1,6 +1,5 @@
 package moldau.trials.streams;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ class CrashTest {
                     total += write(lab);
                     lab.read("out", total);
                 }
-                assertEquals(KafkaStreams.State.RUNNING, streams.state());
+                Lab.untilRunning(streams);
             }
         }
     }

@@ -95,7 +95,7 @@ class MembersTest {
     }
 
     @Test
-    void aThreadThatFailsIsReplaced() {
+    void aThreadThatFailsIsReplaced() throws InterruptedException {
         List<String> sent = new ArrayList<>();
         try (KafkaStreams streams = instance("one", 2, new AtomicReference<>("b"))) {
             streams.setUncaughtExceptionHandler(_ -> StreamThreadExceptionResponse.REPLACE_THREAD);
@@ -103,8 +103,8 @@ class MembersTest {
             writeMany("a", sent);
             allCame(sent);
             writeMany("b", sent);
-            List<String> came = lab.read("out", sent.size());
-            assertTrue(came.containsAll(sent));
+            // What the thread had not committed comes again, so no number of results says that all are there.
+            Lab.until("all there", () -> lab.readAll("out").containsAll(sent));
         }
     }
 

@@ -140,8 +140,6 @@ class MovingStateTest {
             mustHaveCountedOnce();
             Set<TaskId> had;
             try (KafkaStreams two = instance("two")) {
-                String move = "(?s).*MOVES.*\n0_\\d +\\S+ +\\S+ +[\\d.]+ \\w+ of [\\d.]+ \\w+ +\\d+ s\n.*";
-                Lab.until("shown", () -> describe().matches(move));
                 Lab.until("shared", () -> tasks(one).size() == 2 && tasks(two).size() == 2);
                 assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
                 had = tasks(two);
@@ -159,6 +157,19 @@ class MovingStateTest {
             }
         }
         assertFalse(Files.exists(home.resolve("state-one/moving/moldau-snapshots")));
+    }
+
+    /// At this rate a copy takes minutes, so that it cannot be over before it was seen.
+    @Test
+    void aCopyShowsHowFarItIs() throws Exception {
+        write();
+        try (KafkaStreams _ = instance("one", "moldau.snapshot.bytes.per.second=100")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams _ = instance("two")) {
+                String move = "(?s).*MOVES.*\n0_\\d +\\S+ +\\S+ +[\\d.]+ \\w+ of [\\d.]+ \\w+ +\\d+ (s|min)\n.*";
+                Lab.until("shown", () -> describe().matches(move));
+            }
+        }
     }
 
     @Test
@@ -233,6 +244,9 @@ class MovingStateTest {
         write();
         try (KafkaStreams one = instance("one", "processing.guarantee=at_least_once")) {
             mustHaveCountedOnce();
+            // Results may be there before the changelog has all, and what is under way would go to the new one.
+            Lab.until("committed", () -> lab.admin().groups().committed("moving").values().stream()
+                    .mapToLong(each -> each.offset()).sum() == KEYS);
             lab.admin().deleteTopic(CHANGELOG);
             lab.admin().createTopic(new Admin.NewTopic(CHANGELOG, 4, (short) 1, Map.of()), false);
             // It grows longer than the one before, so that no offset gives it away.

@@ -121,7 +121,7 @@ class StreamsProtocolTest {
             }
             lab.write("two-in", "1=a", "2=b");
             assertEquals(List.of("a=3", "b=2"), lab.read("two-out", 5).stream().skip(3).sorted().toList());
-            assertEquals(KafkaStreams.State.RUNNING, second.state());
+            Lab.untilRunning(second);
         }
     }
 
