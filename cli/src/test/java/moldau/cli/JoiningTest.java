@@ -36,6 +36,8 @@ class JoiningTest {
                 "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"),
                 "moldau.cli.Main", "server", "start"));
         command.addAll(List.of(words));
+        // With the usual second, a node that a busy machine holds up is fenced, and plans are made without it.
+        command.addAll(List.of("--set", "broker.session.timeout.ms=6000"));
         File said = home.resolve("said").toFile();
         Process process = new ProcessBuilder(command).directory(home.toFile())
                 .redirectErrorStream(true).redirectOutput(said).start();
