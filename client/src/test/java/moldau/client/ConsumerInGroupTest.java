@@ -22,6 +22,8 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.HeartbeatRequest;
+import moldau.wire.message.JoinGroupRequest;
+import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.OffsetCommitRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +109,27 @@ class ConsumerInGroupTest {
     private static int heartbeats(ScriptedBroker broker) {
         return ScriptedGroup.heard(broker, HeartbeatRequest.class).size()
                 + ScriptedGroup.heard(broker, ConsumerGroupHeartbeatRequest.class).size();
+    }
+
+    @Test
+    void anIdThatNoPollHasSeenIsGivenBack() {
+        group.givesIdFirst = true;
+        open("classic");
+        subscribe();
+        while (ScriptedGroup.heard(group.first, JoinGroupRequest.class).isEmpty()) {
+            poll();
+            universe.run(SECOND);
+        }
+
+        // Simulated time stands still while this thread waits, so it is not to wait.
+        Thread.currentThread().interrupt();
+        consumer.unsubscribe();
+        Thread.interrupted();
+        universe.run(SECOND);
+
+        assertEquals(1, ScriptedGroup.heard(group.first, JoinGroupRequest.class).size());
+        assertEquals(List.of("m"), ScriptedGroup.heard(group.first, LeaveGroupRequest.class).stream()
+                .map(each -> each.members().getFirst().memberId()).toList());
     }
 
     @ParameterizedTest

@@ -54,6 +54,8 @@ final class ScriptedGroup {
     /// Where the group goes on; -1 if it has committed nothing.
     long committed;
     int generation;
+    /// Whether a join without a member id is answered with one alone (KIP-394).
+    boolean givesIdFirst;
     private final ByteBuffer batch;
 
     ScriptedGroup(Universe universe) {
@@ -78,6 +80,8 @@ final class ScriptedGroup {
             case FetchRequest fetch -> fetched(fetch);
             case OffsetFetchRequest _ -> offsets();
             case OffsetCommitRequest commit -> committed(commit, error(broker, commitErrors));
+            case JoinGroupRequest join when givesIdFirst && join.memberId().isEmpty() ->
+                JoinGroupResponse.DEFAULT.withErrorCode(Errors.MEMBER_ID_REQUIRED).withMemberId("m");
             case JoinGroupRequest _ -> JoinGroupResponse.DEFAULT.withGenerationId(++generation).withMemberId("m")
                     .withLeader("another").withProtocolName("range");
             case SyncGroupRequest _ -> SyncGroupResponse.DEFAULT

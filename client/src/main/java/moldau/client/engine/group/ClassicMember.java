@@ -69,6 +69,8 @@ public final class ClassicMember implements GroupMember {
     private boolean ticking;
     /// Null unless this member leads.
     private ClassicLeader leader;
+    /// The answer to the last join if that was asked without a member id, until a poll has taken it.
+    private CompletableFuture<Response> firstJoin;
     private JoinGroupResponse joined;
     /// The topics that were wanted then; the program may have changed its mind since.
     private List<String> joinedFor;
@@ -312,12 +314,15 @@ public final class ClassicMember implements GroupMember {
     }
 
     /// Asks what the coordinator may hold back until all members have come, and goes on in a later poll.
-    private void askToJoin(Request request, Timed timed, java.util.function.Consumer<Response> next) {
+    private CompletableFuture<Response> askToJoin(
+            Request request, Timed timed, java.util.function.Consumer<Response> next) {
         long timeoutMs = Math.max(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS) + JOIN_GRACE_MS,
                 settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS));
         int asked = attempt;
-        ask(request, timeoutMs, timed).whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
+        CompletableFuture<Response> answered = ask(request, timeoutMs, timed);
+        answered.whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
             if (asked != attempt) return;
+            firstJoin = null;
             short error = why == null ? error(answer) : Errors.NETWORK_EXCEPTION;
             if (error != Errors.NONE && error != Errors.MEMBER_ID_REQUIRED) context.observer().rebalanceFailed();
             if (why == null) {
@@ -329,6 +334,7 @@ public final class ClassicMember implements GroupMember {
             }
             if (!(why instanceof Unreachable)) throw CoordinatorFinder.unchecked(why);
         }));
+        return answered;
     }
 
     private void join() {
@@ -348,7 +354,8 @@ public final class ClassicMember implements GroupMember {
                 .withRebalanceTimeoutMs(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS))
                 .withMemberId(current().memberId()).withGroupInstanceId(instanceId)
                 .withProtocolType(PROTOCOL_TYPE).withProtocols(protocols);
-        askToJoin(request, Timed.JOIN, answer -> joined((JoinGroupResponse) answer, said));
+        var answered = askToJoin(request, Timed.JOIN, answer -> joined((JoinGroupResponse) answer, said));
+        firstJoin = request.memberId().isEmpty() ? answered : null;
     }
 
     private void joined(JoinGroupResponse answer, List<String> said) {
@@ -437,14 +444,16 @@ public final class ClassicMember implements GroupMember {
     private void expire() {
         LOG.warn("The consumer leaves group {}: it was not polled for {} ms. Raise max.poll.interval.ms, or lower"
                 + " max.poll.records", groupId, settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS));
-        if (instanceId == null) links.ask(coordinator, farewell("did not poll within max.poll.interval.ms"));
+        if (instanceId == null) {
+            links.ask(coordinator, farewell(membership.memberId(), "did not poll within max.poll.interval.ms"));
+        }
         membership.left();
         hasLost = true;
     }
 
-    private LeaveGroupRequest farewell(String reason) {
+    private LeaveGroupRequest farewell(String memberId, String reason) {
         return LeaveGroupRequest.DEFAULT.withGroupId(groupId)
-                .withMembers(List.of(new LeaveGroupRequest.Member(current().memberId(), instanceId, reason)));
+                .withMembers(List.of(new LeaveGroupRequest.Member(memberId, instanceId, reason)));
     }
 
     private void beat() {
@@ -468,18 +477,26 @@ public final class ClassicMember implements GroupMember {
     public void unsubscribe(GroupMembershipOperation how, long deadlineMs) {
         boolean leaves = how == GroupMembershipOperation.LEAVE_GROUP
                 || how == GroupMembershipOperation.DEFAULT && instanceId == null;
-        LeaveGroupRequest farewell;
+        String memberId;
         synchronized (membership) {
-            farewell = leaves && !membership.memberId().isEmpty() ? farewell("unsubscribed") : null;
+            memberId = membership.memberId();
             membership.left();
         }
+        CompletableFuture<Response> unread = firstJoin;
+        firstJoin = null;
         subscribed = false;
         hasLost = false;
         attempt++;
         leader = null;
         topics = List.of();
-        if (farewell == null) return;
+        if (!leaves) return;
         try {
+            // A coordinator holds up the whole group, for a session, for one to whom it has given an id.
+            if (unread != null && instanceId == null) {
+                memberId = ((JoinGroupResponse) links.await(unread, deadlineMs)).memberId();
+            }
+            if (memberId.isEmpty()) return;
+            LeaveGroupRequest farewell = farewell(memberId, "unsubscribed");
             links.await(links.ask(links.await(finder.find(), deadlineMs), farewell), deadlineMs);
         } catch (Unreachable | Refused e) {
             // It will be missed, which is the same, only later.
