@@ -77,7 +77,7 @@ public final class TopicAutoCreation implements AutoCreation {
                             config(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE.key(), false)));
             case CoordinatorTopics.SHARES -> internal(name,
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
-                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR),
+                    shareStateReplication(),
                     List.of(config(TopicSettings.CLEANUP_POLICY.key(), "delete"),
                             config(TopicSettings.COMPRESSION_TYPE.key(), "producer"),
                             config(TopicSettings.RETENTION_MS.key(), -1),
@@ -91,6 +91,13 @@ public final class TopicAutoCreation implements AutoCreation {
                     .withNumPartitions(given(BrokerSettings.NUM_PARTITIONS))
                     .withReplicationFactor(replication());
         };
+    }
+
+    /// Without a persister Kafka makes no such topic, so its queues run on fewer brokers than that would need. Here
+    /// the state is kept all the same, as any topic is.
+    private short shareStateReplication() {
+        return settings.get(ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME).isEmpty() ? replication()
+                : settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR);
     }
 
     /// Where the number is fitted to the cluster, the controller has to choose it.

@@ -136,6 +136,10 @@ final class NodeChecks {
     private void checkUnsupported() {
         warnings.addAll(WithoutEffect.warnings(settings));
         warnings.addAll(PluginSettings.warnings(settings));
+        var persister = ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME;
+        if (!settings.get(persister).equals(persister.preset())) {
+            warnings.add(persister.key() + " chooses no class: the state of share groups is always kept in its topic.");
+        }
     }
 
     private void require(boolean holds, String complaint) {

@@ -99,7 +99,7 @@ public final class ShareGroupSettings {
             TABLE.add(ofString("group.share.persister.class.name",
                     "org.apache.kafka.server.share.persister.DefaultStatePersister")
                     .internal()
-                    .note("What keeps the state of share partitions."));
+                    .note("Empty gives the state of share partitions the default number of replicas."));
     public static final Setting<Integer> GROUP_SHARE_RECORD_LOCK_DURATION_MS =
             TABLE.add(ofInt("group.share.record.lock.duration.ms", 30_000).between(1_000, 3_600_000)
                     .note("How long a delivered record belongs to its consumer before others "

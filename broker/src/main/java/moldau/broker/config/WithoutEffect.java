@@ -39,7 +39,6 @@ public final class WithoutEffect {
                     "share groups are assigned by simple, and " + NO_PLUG_INS),
             Map.entry(ShareGroupSettings.GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE.key(), LOOPS),
             Map.entry(ShareGroupSettings.GROUP_SHARE_DLQ_MANAGER_CLASS_NAME.key(), NO_PLUG_INS),
-            Map.entry(ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME.key(), NO_PLUG_INS),
             Map.entry(ShareGroupSettings.SHARE_COORDINATOR_APPEND_LINGER_MS.key(), AT_ONCE),
             Map.entry(ShareGroupSettings.SHARE_COORDINATOR_CACHED_BUFFER_MAX_BYTES.key(), AT_ONCE),
             Map.entry(ShareGroupSettings.SHARE_COORDINATOR_LOAD_BUFFER_SIZE.key(),
