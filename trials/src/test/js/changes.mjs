@@ -84,7 +84,8 @@ try {
   await picture('abort')
   await press('Tab', 'Enter')
   await closed()
-  await push('Balance', 'Shift+Tab')
+  // Once the transaction's row is gone, the way may lead over settings that have this word in their names.
+  await push(/^Balance…$/, 'Shift+Tab')
   await press('ArrowDown')
   await see('--replicas 2')
   await picture('balance')
