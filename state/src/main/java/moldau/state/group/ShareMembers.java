@@ -146,7 +146,9 @@ public final class ShareMembers {
         Assignment ready = shared.initialized().only(read::contains);
         long digest = TopicDigest.of(names, topics);
         int epoch = group.epoch();
-        if (digest != group.digest() || epoch == group.targetEpoch() && !ready.equals(targeted(group))) {
+        // New partitions begin an epoch when they can be given out, and not one before that too.
+        boolean hasChanged = digest != group.digest() && shared.initializing().isEmpty();
+        if (hasChanged || epoch == group.targetEpoch() && !ready.equals(targeted(group))) {
             records.add(ShareGroupRecords.nextEpoch(group, digest));
             epoch++;
         }

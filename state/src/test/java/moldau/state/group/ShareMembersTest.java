@@ -53,6 +53,21 @@ final class ShareMembersTest {
     }
 
     @Test
+    void aTopicThatComesLaterBeginsOneEpoch() {
+        assertEquals(2, beat("m1", 0, "late").answer().memberEpoch());
+        stage.topics.put("late", 1);
+        stage.coordinator.topicsChanged(Set.of("late"), false);
+
+        var waiting = beat("m1", 2);
+        assertEquals(2, waiting.answer().memberEpoch());
+        done(waiting, StateAnswer.DONE);
+
+        var assigned = beat("m1", 2).answer();
+        assertEquals(3, assigned.memberEpoch());
+        assertEquals(List.of(0), assigned.assignment().topicPartitions().getFirst().partitions());
+    }
+
+    @Test
     void aSilentMemberIsTakenOutAndTheGroupStays() {
         done(beat("m1", 0, "bills"), StateAnswer.DONE);
         stage.pass(stage.limits.retentionCheckMs() + 1);
