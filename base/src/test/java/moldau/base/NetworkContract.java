@@ -288,6 +288,41 @@ public abstract class NetworkContract {
         stage.until(() -> client.sent == 1);
     }
 
+    /// So ends a producer that wants no answers, while the broker has muted it.
+    @Test
+    void whoPausesGetsAllThatCameBeforeTheEnd() {
+        ByteBuffer own = ByteBuffer.allocate(4);
+        Peer receiver = new Peer() {
+            @Override
+            public ByteBuffer readInto(Connection it) {
+                return own.clear();
+            }
+
+            @Override
+            public void onBytes(Connection it, ByteBuffer given) {
+                super.onBytes(it, given.flip());
+                it.pauseReading(true);
+            }
+        };
+        Peer client = connect(network.listen(new Endpoint(host(), 0), new Loop[] {loop}, _ -> receiver).endpoint());
+        stage.until(() -> client.connection != null && receiver.connection != null);
+        stage.on(loop, () -> receiver.connection.pauseReading(true));
+        stage.on(loop, () -> {
+            client.connection.send(bytes("one two and three"));
+            client.connection.closeAfterSending();
+        });
+        stage.until(() -> client.closed != null);
+
+        while (receiver.closed == null) {
+            int before = receiver.bytes().length;
+            stage.on(loop, () -> receiver.connection.pauseReading(false));
+            stage.until(() -> receiver.bytes().length > before || receiver.closed != null);
+        }
+
+        assertEquals("one two and three", receiver.text());
+        assertEquals(Reason.ENDED, receiver.closed);
+    }
+
     @Test
     void bytesAreReadWhereTheReceiverWantsThem() {
         ByteBuffer own = ByteBuffer.allocateDirect(10);

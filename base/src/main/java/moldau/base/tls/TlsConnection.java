@@ -61,6 +61,8 @@ final class TlsConnection implements Connection, Connection.Events {
     private boolean willSeal;
     private boolean owesSent;
     private boolean spokeTls;
+    /// The other end has said its last word; what came before it may not have been taken yet.
+    private boolean peerEnded;
 
     /// Who is told what becomes of a connection.
     interface Above {
@@ -115,7 +117,8 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public void onBytes(Connection it, ByteBuffer borrowed) {
-        advance();
+        if (peerEnded) sealed.drop();
+        else advance();
     }
 
     /// Does what the engine wants next until it needs the peer, a worker, or somebody above to take
@@ -217,11 +220,17 @@ final class TlsConnection implements Connection, Connection.Events {
                 yield true;
             }
             case CLOSED -> {
-                deliver();
-                if (!over) end(Reason.ENDED, true);
+                peerEnded = true;
+                endOnceTaken();
                 yield false;
             }
         };
+    }
+
+    /// As without TLS, who has paused hears of the end only when it reads on and has had all that came before.
+    private void endOnceTaken() {
+        deliver();
+        if (!over && !paused) end(Reason.ENDED, true);
     }
 
     private boolean isHandshaking() {
@@ -362,14 +371,20 @@ final class TlsConnection implements Connection, Connection.Events {
     public void pauseReading(boolean paused) {
         if (this.paused == paused || over || closing) return;
         this.paused = paused;
-        below.pauseReading(paused);
-        if (!paused) loop.atTurnEnd(this::goOn);
+        if (paused) below.pauseReading(true);
+        else loop.atTurnEnd(this::goOn);
     }
 
+    /// What waits here goes first: the end of the connection below must not overtake it.
     private void goOn() {
         if (over || paused) return;
+        if (peerEnded) {
+            endOnceTaken();
+            return;
+        }
         if (!opened.isEmpty()) deliver();
         advance();
+        if (!over && !paused) below.pauseReading(false);
     }
 
     @Override
