@@ -227,7 +227,8 @@ public final class ClientConnection implements Connection.Events {
         allBegun();
         starved = !frames.makeRoom();
         // A muted connection is read until something comes, so that the end of one that obeys is noticed.
-        boolean waits = heldBack || mute.isOn() && frames.holdsBytes();
+        // So is one that is being turned away: no frame of it is taken, and more would find no room.
+        boolean waits = heldBack || (mute.isOn() || closing) && frames.holdsBytes();
         holdsHalfFrame = frames.holdsBytes() && !waits;
         connection.pauseReading(waits || starved);
         if (starved) all.starved(this);

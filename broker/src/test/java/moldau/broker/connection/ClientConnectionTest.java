@@ -1,6 +1,7 @@
 package moldau.broker.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,6 +48,10 @@ class ClientConnectionTest {
         Apis apis = new Apis() {
             @Override
             public void handle(Request request, Responder responder) {
+                if (request.clientId().equals("stranger")) {
+                    request.client().turnAway(responder, MetadataResponse.DEFAULT::write, 100, "a wrong password");
+                    return;
+                }
                 responder.send((out, version) -> {
                     MetadataResponse.DEFAULT.write(out, version);
                     if (request.clientId().equals("unlucky")) throw new IllegalStateException("a bug");
@@ -143,6 +148,20 @@ class ClientConnectionTest {
         assertEquals(List.of("no words for the answer to Metadata"), refusals);
         assertNull(lucky.closed);
         assertEquals(2, lucky.ask("lucky", Integer.MAX_VALUE).answers());
+    }
+
+    /// Nothing is taken from it any more, so reading on would fill its buffer and then turn in circles.
+    @Test
+    void whoGoesOnAskingWhileItIsTurnedAwayIsNotRead() {
+        Client stranger = new Client();
+        ByteBuffer many = ByteBuffer.allocate(300_000);
+        for (ByteBuffer one = stranger.request("stranger"); many.remaining() >= one.limit(); ) many.put(one.rewind());
+
+        stranger.send(many.flip());
+
+        assertEquals(List.of("a wrong password"), refusals);
+        assertNotNull(stranger.closed);
+        assertEquals(1, new Client().ask("lucky", Integer.MAX_VALUE).answers());
     }
 
     @Test
