@@ -55,8 +55,8 @@ public final class Admission {
         }
 
         /// A second's worth may come at once.
-        long waitNanos(int max, int perSecond, long nowNanos) {
-            if (open >= max || perSecond == 0) return LOOK_AGAIN_NANOS;
+        long waitNanos(int max, long nowNanos) {
+            if (open >= max) return LOOK_AGAIN_NANOS;
             return aheadNanos(nowNanos);
         }
 
@@ -64,10 +64,14 @@ public final class Admission {
             return Math.max(0, nextNanos - nowNanos - SECOND);
         }
 
-        void enters(int perSecond, long nowNanos) {
+        void enters(long nowNanos) {
             open++;
             accepted.add(1, nowNanos);
-            if (perSecond > 0) nextNanos = Math.max(nextNanos, nowNanos) + SECOND / perSecond;
+        }
+
+        /// A rate of 0 counts as 1, as in Kafka: who has set it must be able to come in and take it back.
+        void pays(int perSecond, long nowNanos) {
+            nextNanos = Math.max(nextNanos, nowNanos) + SECOND / Math.max(1, perSecond);
         }
     }
 
@@ -102,9 +106,8 @@ public final class Admission {
         }
         var own = now.of(listener);
         long nanos = clock.nowNanos();
-        long wait = pace(listener).waitNanos(own.max(), own.perSecond(), nanos);
-        return listener.equals(spared) ? wait
-                : Math.max(wait, all.waitNanos(max, now.perSecond(), nanos));
+        long wait = pace(listener).waitNanos(own.max(), nanos);
+        return listener.equals(spared) ? wait : Math.max(wait, all.waitNanos(max, nanos));
     }
 
     /// Somebody came in by a listener; unless they have too many connections already, they count
@@ -120,9 +123,11 @@ public final class Admission {
         byAddress.put(peer.host(), theirs + 1);
         long nanos = clock.nowNanos();
         Pace own = pace(listener);
-        own.enters(now.of(listener).perSecond(), nanos);
+        own.enters(nanos);
+        own.pays(now.of(listener).perSecond(), nanos);
+        all.enters(nanos);
         // Brokers that reach each other use up nothing of the rate that clients have.
-        all.enters(isSpared(listener) ? 0 : now.perSecond(), nanos);
+        if (!isSpared(listener)) all.pays(now.perSecond(), nanos);
         long aheadNanos = Math.max(own.aheadNanos(nanos), isSpared(listener) ? 0 : all.aheadNanos(nanos));
         if (aheadNanos > 0) own.pausedMs.add(aheadNanos / 1e6, nanos);
         return true;

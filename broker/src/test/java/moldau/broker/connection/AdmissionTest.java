@@ -108,6 +108,18 @@ class AdmissionTest {
         assertEquals(3, comeIn("SLOW", A, 100));
     }
 
+    /// Else the operator who set it could not come in to take it back.
+    @Test
+    void aRateOfNothingStillLetsOneInEachSecond() {
+        given(Map.of("max.connection.creation.rate", "0", "listener.name.in.max.connection.creation.rate", "0"));
+
+        for (String listener : new String[] {"OUT", "IN"}) {
+            assertEquals(2, comeIn(listener, A, 100));
+            nowNanos += SECOND;
+            assertEquals(1, comeIn(listener, A, 100));
+        }
+    }
+
     private int comeIn(String listener, Endpoint peer, int tries) {
         int came = 0;
         for (int i = 0; i < tries; i++) {
