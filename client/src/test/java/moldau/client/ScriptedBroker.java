@@ -25,10 +25,12 @@ public final class ScriptedBroker {
     private final Universe universe;
     private final Function<Request, Response> script;
     private final List<Heard> heard = new ArrayList<>();
+    private final List<Connection> connections = new ArrayList<>();
 
     /// What it was asked, and when.
     public record Heard(long atMs, Request request) {}
 
+    /// @param script gives null for no answer
     public ScriptedBroker(Universe universe, String name, Function<Request, Response> script) {
         this.name = name;
         this.universe = universe;
@@ -45,6 +47,11 @@ public final class ScriptedBroker {
     /// All but the greetings.
     public List<Heard> heard() {
         return heard;
+    }
+
+    /// Stops reading the connections that it has, as a quota makes a broker do; or goes on.
+    public void mute(boolean isMuted) {
+        for (Connection each : connections) each.loop().post(() -> each.pauseReading(isMuted));
     }
 
     /// One connection.
@@ -68,6 +75,7 @@ public final class ScriptedBroker {
         @Override
         public void onOpen(Connection it) {
             connection = it;
+            connections.add(it);
         }
 
         @Override
@@ -97,7 +105,9 @@ public final class ScriptedBroker {
             var out = new WireWriter().begin();
             int begun = out.beginFrame();
             new ResponseHeader(header.correlationId()).write(out, api.responseHeaderVersion(version));
-            response(request).write(out, version);
+            Response response = response(request);
+            if (response == null) return;
+            response.write(out, version);
             out.endFrame(begun);
             connection.send(ByteBuffer.wrap(out.toBytes()));
         }

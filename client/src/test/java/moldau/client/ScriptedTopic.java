@@ -37,6 +37,10 @@ final class ScriptedTopic {
     int batchBytesMax = Integer.MAX_VALUE;
     /// What is said to whoever writes.
     short refusal = Errors.NONE;
+    /// How long whoever writes is told to wait.
+    int throttleMs;
+    /// So many more writers are answered.
+    int answersLeft = Integer.MAX_VALUE;
     /// What the leader says is nearer; -1 for nobody.
     int nearest = -1;
     /// What both have in partition 0.
@@ -80,7 +84,8 @@ final class ScriptedTopic {
         for (var each : request.topicData().getFirst().partitionData()) {
             rows.add(ProduceResponse.Partition.DEFAULT.withIndex(each.index()).withErrorCode(write(each)));
         }
-        return ProduceResponse.DEFAULT.withResponses(List.of(
+        if (request.acks() == 0 || answersLeft-- <= 0) return null;
+        return ProduceResponse.DEFAULT.withThrottleTimeMs(throttleMs).withResponses(List.of(
                 ProduceResponse.Topic.DEFAULT.withName("t").withTopicId(ID).withPartitionResponses(rows)));
     }
 

@@ -243,7 +243,8 @@ public final class Links implements AutoCloseable {
         };
     }
 
-    /// Asks one after the other until one answers, those last whose connection has just broken.
+    /// Asks one after the other until one answers, those last that have told us to wait or whose connection has
+    /// just broken.
     ///
     /// @return exceptionally with what the last one came to
     public CompletableFuture<Response> askSomebody(Request request, List<Endpoint> candidates) {
@@ -266,7 +267,7 @@ public final class Links implements AutoCloseable {
         var later = new ArrayList<Endpoint>();
         for (Endpoint each : candidates) {
             Link link = links.get(each.toString());
-            (link == null || link.mayConnect() ? now : later).add(each);
+            (link == null || link.mayConnect() && !link.isHeld() ? now : later).add(each);
         }
         now.addAll(later);
         return now;

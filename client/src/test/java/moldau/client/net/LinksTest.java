@@ -61,6 +61,21 @@ class LinksTest {
     }
 
     @Test
+    void whatAnyBrokerCanAnswerIsNotAskedOfOneThatThrottles() {
+        var strict = new ScriptedBroker(universe, "strict", _ -> MetadataResponse.DEFAULT.withThrottleTimeMs(90_000));
+        var free = new ScriptedBroker(universe, "free", _ -> MetadataResponse.DEFAULT);
+        Links links = to(strict.endpoint());
+        links.ask(strict.endpoint(), MetadataRequest.DEFAULT);
+        universe.run(SECOND);
+
+        var answer = links.askSomebody(MetadataRequest.DEFAULT, List.of(strict.endpoint(), free.endpoint()));
+        universe.run(SECOND);
+
+        assertTrue(answer.isDone());
+        assertEquals(1, free.heard().size());
+    }
+
+    @Test
     void whoRefusesConnectionsIsAskedLessAndLess() {
         universe.host("away").boot(1);
         var away = new Endpoint("away", 9092);

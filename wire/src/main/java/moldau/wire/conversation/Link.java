@@ -57,8 +57,8 @@ public final class Link {
     private long timerNanos;
     /// Nothing was asked since.
     private long usedNanos;
-    /// The node does not read before.
-    private long heldUntilNanos;
+    /// The node does not read before. Any thread asks for it.
+    private volatile long heldUntilNanos;
     /// Connecting failed so often in a row.
     private int failures;
     /// Nothing connects before. Any thread asks for it.
@@ -74,14 +74,18 @@ public final class Link {
 
     /// What became of a request; one of the two is called, once.
     public interface Reply {
-        /// @param response null to Produce with acks 0, which was sent
+        /// @param response null to Produce with acks 0, which the kernel has taken
         /// @param version the response was written in
         void answered(Response response, int version);
 
         void unanswered(Silence why);
     }
 
-    private record Asked(Request request, int versionMax, long fromNanos, long answerMs, Reply reply) {}
+    private record Asked(Request request, int versionMax, long fromNanos, long answerMs, Reply reply) {
+        Asked from(long nanos) {
+            return new Asked(request, versionMax, nanos, answerMs, reply);
+        }
+    }
 
     public Link(Way way, Manner manner, Endpoint to) {
         this.way = way;
@@ -153,7 +157,8 @@ public final class Link {
         timer = null;
         Asked first = soonest();
         if (first != null && deadline(first) - way.clock().nowNanos() <= 0) {
-            session.fail(Silence.unreachable(to + " did not answer within " + first.answerMs + " ms"));
+            String what = first == session.leaving ? " did not read a request within " : " did not answer within ";
+            session.fail(Silence.unreachable(to + what + first.answerMs + " ms"));
             // Who was told may have asked again.
             first = soonest();
         }
@@ -164,6 +169,7 @@ public final class Link {
     private Asked soonest() {
         Asked soonest = null;
         if (session != null) {
+            soonest = session.leaving;
             for (Asked each : session.sent) soonest = sooner(soonest, each);
         }
         for (Asked each : waiting) soonest = sooner(soonest, each);
@@ -179,7 +185,8 @@ public final class Link {
         return from + asked.answerMs * 1_000_000;
     }
 
-    private boolean isHeld() {
+    /// Whether the node has told us to wait, and that time is not over. Callable from any thread.
+    public boolean isHeld() {
         return heldUntilNanos - way.clock().nowNanos() > 0;
     }
 
@@ -196,6 +203,10 @@ public final class Link {
     /// One connection from its making to its end.
     private final class Session implements Connection.Events, FrameReader.Sink {
         final ArrayDeque<Asked> sent = new ArrayDeque<>();
+        /// A request that gets no answer and is not all in the kernel; else null. Nothing is sent behind it, so a node
+        /// that does not read holds up who asks, and when the connection breaks it is known what has not left.
+        Asked leaving;
+        private int leavingVersion;
         private final Correspondence correspondence = new Correspondence(way.clientId(), UNANSWERED_MAX);
         private final FrameReader frames = new FrameReader(loop.buffers(), manner.answerBytesMax(), this);
         /// Stands in for the reader above where answers are kept; else null.
@@ -218,7 +229,7 @@ public final class Link {
         }
 
         boolean isIdle(long now) {
-            return waiting.isEmpty() && sent.isEmpty() && now - usedNanos > manner.idleNanos();
+            return waiting.isEmpty() && sent.isEmpty() && leaving == null && now - usedNanos > manner.idleNanos();
         }
 
         @Override
@@ -240,9 +251,11 @@ public final class Link {
         }
 
         void sendWaiting() {
-            while (versions != null && !over && !waiting.isEmpty() && !correspondence.isFull() && !isHeld()) {
-                send(waiting.poll());
-            }
+            while (!waiting.isEmpty() && maySend()) send(waiting.poll());
+        }
+
+        private boolean maySend() {
+            return versions != null && !over && leaving == null && !correspondence.isFull() && !isHeld();
         }
 
         private void send(Asked asked) {
@@ -262,9 +275,25 @@ public final class Link {
                 asked.reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED, e.getMessage()));
                 return;
             }
-            if (isAnswered) sent.add(asked);
+            if (isAnswered) {
+                sent.add(asked);
+            } else {
+                leaving = asked;
+                leavingVersion = version;
+            }
             sendWritten();
-            if (!isAnswered) asked.reply.answered(null, version);
+        }
+
+        @Override
+        public void onSent(Connection it) {
+            if (leaving == null) return;
+            Asked left = leaving;
+            leaving = null;
+            // The node reads, however slowly: the time of those that had to wait for this one begins now.
+            long now = way.clock().nowNanos();
+            for (int i = waiting.size(); i > 0; i--) waiting.add(waiting.poll().from(now));
+            left.reply.answered(null, leavingVersion);
+            sendWaiting();
         }
 
         /// What was written is copied, so that its records are their owner's again. A large request goes straight to
@@ -387,7 +416,9 @@ public final class Link {
             frames.close();
             session = null;
             List<Asked> lost = new ArrayList<>(sent);
+            if (leaving != null) lost.add(leaving);
             lost.addAll(waiting);
+            leaving = null;
             sent.clear();
             waiting.clear();
             for (Asked each : lost) each.reply.unanswered(why);

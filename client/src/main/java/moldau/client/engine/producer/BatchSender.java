@@ -38,7 +38,7 @@ final class BatchSender {
     private final ProduceRequests requests;
     private final BatchSettlement settlement;
     /// Requests that are not answered, by broker.
-    private final Map<Integer, Integer> underWay = new HashMap<>();
+    private final Map<Integer, List<Leaving>> underWay = new HashMap<>();
     private boolean pictureAsked;
     private int pictureFailures;
 
@@ -89,11 +89,11 @@ final class BatchSender {
     /// Takes out what may leave now, and sets the timer for what may leave later.
     private List<Leaving> take() {
         long nowNanos = links.nowNanos();
-        long nextNanos = Long.MAX_VALUE;
         boolean mayNumber = !limits.idempotent() || transactions != null || ids.haveId();
         long lingerNanos = gathered.takeHurry() ? 0 : limits.lingerNanos();
-        var departures = new Departures();
+        var departures = new Departures(nowNanos);
         List<ProducerBatch> late = new ArrayList<>();
+        long nextNanos = tendHeld(nowNanos, late);
         for (var ofTopic : gathered.lanes()) {
             Leaders.Topic topic = leaders.topic(ofTopic.getKey());
             for (BatchQueue lane : ofTopic.getValue().values()) {
@@ -116,8 +116,33 @@ final class BatchSender {
         if (!departures.byBroker.isEmpty()) alarm.wake();
         if (!departures.leaderless.isEmpty()) askPicture(departures.leaderless);
         alarm.set(nextNanos, nowNanos);
-        for (int broker : departures.byBroker.keySet()) underWay.merge(broker, 1, Integer::sum);
+        for (Leaving each : departures.byBroker.values()) underWayTo(each.broker()).add(each);
         return List.copyOf(departures.byBroker.values());
+    }
+
+    private List<Leaving> underWayTo(int broker) {
+        return underWay.computeIfAbsent(broker, _ -> new ArrayList<>());
+    }
+
+    /// While a broker has us wait its requests do not time out, so their batches are held to `delivery.timeout.ms`
+    /// here. Such a batch may still be written, as any that was not answered.
+    ///
+    /// @return in how long the next of them is late, or a wait is over; `Long.MAX_VALUE` if never
+    private long tendHeld(long nowNanos, List<ProducerBatch> late) {
+        long nextNanos = Long.MAX_VALUE;
+        for (var ofBroker : underWay.entrySet()) {
+            long heldNanos = requests.heldNanos(ofBroker.getKey(), nowNanos);
+            if (heldNanos == 0) continue;
+            nextNanos = Math.min(nextNanos, heldNanos);
+            for (Leaving request : ofBroker.getValue()) {
+                for (ProducerBatch each : request.batches()) {
+                    long leftNanos = each.bornNanos + limits.deliveryNanos() - nowNanos;
+                    if (leftNanos > 0) nextNanos = Math.min(nextNanos, leftNanos);
+                    else if (gathered.isAlive(each)) late.add(each);
+                }
+            }
+        }
+        return nextNanos;
     }
 
     /// The requests of one turn, while they are filled.
@@ -125,6 +150,11 @@ final class BatchSender {
         final Map<Integer, Leaving> byBroker = new LinkedHashMap<>();
         final Set<String> leaderless = new LinkedHashSet<>();
         private final Map<Integer, Long> sizes = new HashMap<>();
+        private final long nowNanos;
+
+        Departures(long nowNanos) {
+            this.nowNanos = nowNanos;
+        }
 
         /// @param batch the first of its partition
         void offer(ProducerBatch batch, Leaders.Topic topic, boolean isNumberable) {
@@ -135,7 +165,9 @@ final class BatchSender {
                 leaderless.add(lane.topic());
                 return;
             }
-            if (!isNumberable || underWay.getOrDefault(leader, 0) >= limits.underWayMax()) return;
+            if (!isNumberable || underWayTo(leader).size() >= limits.underWayMax()) return;
+            // Here it can still grow, go to another leader, or time out without being written.
+            if (requests.heldNanos(leader, nowNanos) > 0) return;
             long size = sizes.getOrDefault(leader, 0L);
             long more = batch.isBuilt() ? batch.bytes().remaining() : batch.plainSize();
             if (size > 0 && size + more > limits.requestBytes()) return;
@@ -156,7 +188,8 @@ final class BatchSender {
         String why = reason(batch);
         return BatchOutcome.failed(batch, new Refused(Errors.REQUEST_TIMED_OUT, batch.lane.toString(),
                 (batch.count() == 1 ? "1 record was" : batch.count() + " records were")
-                + " not sent within delivery.timeout.ms" + (why.isEmpty() ? "" : ": " + why)));
+                + (batch.isUnderWay ? " not acknowledged" : " not sent")
+                + " within delivery.timeout.ms" + (why.isEmpty() ? "" : ": " + why)));
     }
 
     /// The one way out for a batch. Its transaction is told here, under the lock; the program only afterwards.
@@ -172,7 +205,7 @@ final class BatchSender {
     private void answered(Leaving leaving, List<BatchOutcome> outcomes) {
         List<BatchOutcome> finished;
         synchronized (gathered) {
-            underWay.merge(leaving.broker(), -1, Integer::sum);
+            underWayTo(leaving.broker()).removeIf(each -> each == leaving);
             Set<String> moved = new LinkedHashSet<>();
             for (BatchOutcome each : outcomes) {
                 BatchQueue lane = each.batch().lane;
@@ -219,11 +252,12 @@ final class BatchSender {
         if (leader == Leaders.NOBODY) return batch.lane + " has no leader";
         // Whoever sends much always has something under way.
         if (links.nowNanos() - batch.bornNanos < USUAL_NANOS) return "";
-        return batch.lane + " waits for broker " + leader + " at " + leaders.endpoint(leader);
+        return batch.lane + " waits for broker " + leader + " at " + leaders.endpoint(leader)
+                + (requests.heldNanos(leader, links.nowNanos()) > 0 ? ", where this client is over its quota" : "");
     }
 
     /// Under the lock.
     int requestsUnderWay() {
-        return underWay.values().stream().mapToInt(Integer::intValue).sum();
+        return underWay.values().stream().mapToInt(List::size).sum();
     }
 }

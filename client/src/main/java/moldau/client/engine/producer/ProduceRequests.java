@@ -3,7 +3,9 @@ package moldau.client.engine.producer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Endpoint;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
@@ -24,6 +26,8 @@ final class ProduceRequests {
     private final SendLimits limits;
     private final ProducerIdentity identity;
     private final SendObserver observer;
+    /// Until when brokers have told this producer to wait. Read by any thread.
+    private final Map<Integer, Long> heldUntilNanos = new ConcurrentHashMap<>();
 
     /// A request's worth of batches for one broker.
     ///
@@ -36,6 +40,17 @@ final class ProduceRequests {
         this.limits = limits;
         this.identity = identity;
         this.observer = observer;
+    }
+
+    /// For how long a quota still keeps a broker from reading what this producer sends; 0 if it does not.
+    long heldNanos(int broker, long nowNanos) {
+        Long until = heldUntilNanos.get(broker);
+        return until == null ? 0 : Math.max(0, until - nowNanos);
+    }
+
+    private void hold(int broker, int ms) {
+        long nowNanos = links.nowNanos();
+        if (ms * 1_000_000L > heldNanos(broker, nowNanos)) heldUntilNanos.put(broker, nowNanos + ms * 1_000_000L);
     }
 
     /// @return an outcome for each batch; never exceptionally
@@ -68,6 +83,7 @@ final class ProduceRequests {
     private List<BatchOutcome> outcomes(Leaving leaving, ProduceResponse answer, Throwable failure, long sentNanos) {
         if (answer != null) {
             observer.requestAnswered(leaving.broker, links.nowNanos() - sentNanos, answer.throttleTimeMs());
+            if (answer.throttleTimeMs() > 0) hold(leaving.broker, answer.throttleTimeMs());
         }
         var outcomes = new ArrayList<BatchOutcome>(leaving.batches.size());
         for (ProducerBatch batch : leaving.batches) {
