@@ -21,15 +21,16 @@ import org.apache.avro.io.DecoderFactory;
 ///
 /// Avro's own readers believe the lengths in a record and load classes that a schema names, which a node must not.
 final class AvroReading {
-    static final int DEPTH_MAX = 200;
     /// A list of nulls takes no bytes, however long it says it is.
     private static final int VALUES_MAX = 500_000;
     /// Printing a number takes time by the square of its length.
-    private static final int DECIMAL_BYTES_MAX = 256;
+    static final int DECIMAL_BYTES_MAX = 256;
 
     private final BinaryDecoder in;
     private final int size;
     private int values;
+    /// Of the names of fields and symbols, which take no room in the record.
+    private long chars;
 
     private AvroReading(ByteBuffer payload) {
         size = payload.remaining();
@@ -51,7 +52,7 @@ final class AvroReading {
     }
 
     private Object value(Schema schema, int depth) throws IOException {
-        if (depth > DEPTH_MAX) throw new IllegalArgumentException("it is more than " + DEPTH_MAX + " levels deep");
+        DecodingLimits.check(depth, chars);
         if (++values > VALUES_MAX) throw new IllegalArgumentException("it has more than " + VALUES_MAX + " values");
         return switch (schema.getType()) {
             case NULL -> null;
@@ -63,16 +64,23 @@ final class AvroReading {
             case STRING -> string();
             case BYTES -> binary(schema, bytes(in.readLong()));
             case FIXED -> binary(schema, bytes(schema.getFixedSize()));
-            case ENUM -> chosen(schema.getEnumSymbols());
+            case ENUM -> counted(chosen(schema.getEnumSymbols()));
             case UNION -> value(chosen(schema.getTypes()), depth + 1);
             case ARRAY -> list(schema.getElementType(), depth + 1);
             case MAP -> map(schema.getValueType(), depth + 1);
             case RECORD -> {
                 var fields = new LinkedHashMap<String, Object>();
-                for (Schema.Field each : schema.getFields()) fields.put(each.name(), value(each.schema(), depth + 1));
+                for (Schema.Field each : schema.getFields()) {
+                    fields.put(counted(each.name()), value(each.schema(), depth + 1));
+                }
                 yield fields;
             }
         };
+    }
+
+    private String counted(String name) {
+        chars += name.length();
+        return name;
     }
 
     private List<Object> list(Schema element, int depth) throws IOException {

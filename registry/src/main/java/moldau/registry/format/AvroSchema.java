@@ -9,13 +9,13 @@ import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
-import org.apache.avro.SchemaCompatibility;
 
 /// A schema of Avro. What it refers to are named types.
 final class AvroSchema implements ParsedSchema {
     /// In Avro's own order; in the normal form other attributes follow by the alphabet.
     private static final List<String> LEADING = List.of("type", "name", "namespace", "doc", "fields", "symbols",
             "items", "values", "size", "default");
+    private static final List<String> OF_SCHEMAS = List.of("type", "fields", "items", "values");
 
     private final String source;
     private final SequencedMap<String, String> references;
@@ -62,19 +62,21 @@ final class AvroSchema implements ParsedSchema {
     }
 
     private static String normal(String text) {
-        return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text))));
+        return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text)), true));
     }
 
-    private static Object ordered(Object value) {
-        if (value instanceof List<?> list) return list.stream().map(AvroSchema::ordered).toList();
+    /// @param isSchema else it is a default or an attribute of one's own, in which `aliases` is a name as any other
+    private static Object ordered(Object value, boolean isSchema) {
+        if (value instanceof List<?> list) return list.stream().map(each -> ordered(each, isSchema)).toList();
         if (!(value instanceof Map<?, ?> map)) return value;
         var ordered = new LinkedHashMap<Object, Object>();
         // A field begins with its name, a type with its kind.
         boolean isType = map.containsKey("fields") || map.containsKey("symbols") || map.containsKey("size");
         if (!isType && map.containsKey("name")) ordered.put("name", null);
         for (String each : LEADING) if (map.containsKey(each)) ordered.put(each, null);
-        map.forEach((name, each) -> ordered.put(name, name.equals("aliases") && each instanceof List<?> aliases
-                ? aliases.stream().map(String::valueOf).sorted().toList() : ordered(each)));
+        map.forEach((name, each) -> ordered.put(name, isSchema && name.equals("aliases") && each instanceof List<?> all
+                ? all.stream().map(String::valueOf).sorted().toList()
+                : ordered(each, isSchema && OF_SCHEMAS.contains(name))));
         return ordered;
     }
 
@@ -85,19 +87,7 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public List<String> whyUnreadable(ParsedSchema writer) {
-        return SchemaCompatibility.checkReaderWriterCompatibility(schema, ((AvroSchema) writer).schema).getResult()
-                .getIncompatibilities().stream().map(each -> each.getLocation() + ": " + words(each)).toList();
-    }
-
-    private static String words(SchemaCompatibility.Incompatibility found) {
-        return switch (found.getType()) {
-            case READER_FIELD_MISSING_DEFAULT_VALUE ->
-                    "the field '" + found.getMessage() + "' is not written and has no default";
-            case MISSING_ENUM_SYMBOLS -> "the symbols " + found.getMessage() + " are unknown, and there is no default";
-            case NAME_MISMATCH -> found.getWriterFragment().getFullName() + " is called "
-                    + found.getReaderFragment().getFullName() + ", without an alias";
-            default -> found.getMessage();
-        } + " (" + found.getType() + ")";
+        return AvroBreaks.of(schema, ((AvroSchema) writer).schema);
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -13,23 +15,28 @@ import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Conversions;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.internal.Accessor;
 
 /// Plain JSON as Avro's bytes: the way back of [AvroReading]. Of a union the first type that fits is taken, unless
-/// one is named as in Avro's own JSON: `{"long": 1}`. A field that is left out has its default.
+/// one is named as in Avro's own JSON: `{"long": 1}`. A number is rounded only if no type of the union holds it. A
+/// field that is left out has its default.
 final class AvroWriting {
     /// Unions within unions are tried in all combinations.
     private static final int TRIES_MAX = 1_000_000;
+    /// A default may leave out fields that have defaults, twice at each level or without end.
+    private static final int PRESET_CHARS_MAX = 16 << 20;
+    private static final int PRESET_CHARS_EACH = 16;
     private static final List<String> NO_NUMBERS = List.of("NaN", "Infinity", "-Infinity");
 
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private BinaryEncoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
     private int tries;
-
-    private AvroWriting() {}
+    private long presetChars;
+    /// How many defaults are being written, one within the other. They spell bytes as characters, and have no logical
+    /// types.
+    private int presetDepth;
 
     static byte[] write(Schema schema, Object value) {
         try {
@@ -38,6 +45,8 @@ final class AvroWriting {
             return writing.bytes.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException("only memory is written to", e);
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("it is nested too deeply, with its defaults");
         }
     }
 
@@ -82,7 +91,7 @@ final class AvroWriting {
 
     private void record(Schema schema, Map<?, ?> fields, String path) throws IOException {
         for (Object name : fields.keySet()) {
-            if (schema.getField((String) name) != null) continue;
+            if (presetDepth > 0 || schema.getField((String) name) != null) continue;
             throw new IllegalArgumentException(Printable.of(below(path, name)) + " is no field of " + schema.getName()
                     + ", which has " + schema.getFields().stream().map(Schema.Field::name).toList());
         }
@@ -90,25 +99,48 @@ final class AvroWriting {
             String at = below(path, each.name());
             if (fields.containsKey(each.name())) value(each.schema(), fields.get(each.name()), at);
             else if (each.hasDefaultValue()) preset(each, at);
-            else if (each.schema().isNullable()) value(each.schema(), null, at);
+            else if (presetDepth == 0 && each.schema().isNullable()) value(each.schema(), null, at);
             else throw new IllegalArgumentException(at + " is missing, and has no default");
         }
     }
 
-    private void preset(Schema.Field field, String path) throws IOException {
+    /// Whether the default of a field is a value of its type.
+    boolean canPreset(Schema.Field field) {
         try {
-            var data = new GenericData();
-            new GenericDatumWriter<>(field.schema(), data).write(data.getDefaultValue(field), out);
-        } catch (RuntimeException e) {
-            throw new IllegalArgumentException(path + " is missing, and its default does not fit its type", e);
+            preset(field, "");
+            return true;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /// Avro's own way to a default is through its readers, which load classes and know no bounds.
+    private void preset(Schema.Field field, String path) throws IOException {
+        String json = Accessor.defaultValue(field).toString();
+        presetChars += PRESET_CHARS_EACH + json.length();
+        if (presetChars > PRESET_CHARS_MAX) throw new IllegalArgumentException("its defaults are too many or too long");
+        presetDepth++;
+        try {
+            DecodingLimits.check(presetDepth, 0);
+            value(field.schema(), PlainJson.read(json), "");
+        } catch (IllegalArgumentException e) {
+            if (presetChars > PRESET_CHARS_MAX) throw e;
+            throw new IllegalArgumentException(path + " is missing, and its default does not fit its type");
+        } finally {
+            presetDepth--;
         }
     }
 
     private void union(Schema union, Object value, String path) throws IOException {
         List<Schema> types = union.getTypes();
         IllegalArgumentException why = null;
+        int rounding = -1;
         for (int i = 0; i < types.size(); i++) {
             if (value == null != (types.get(i).getType() == Schema.Type.NULL)) continue;
+            if (presetDepth == 0 && value instanceof BigDecimal number && rounds(types.get(i), number)) {
+                if (rounding < 0 || types.get(i).getType() == Schema.Type.DOUBLE) rounding = i;
+                continue;
+            }
             try {
                 branch(i, types.get(i), value, path);
                 return;
@@ -117,7 +149,11 @@ final class AvroWriting {
                 why = why == null ? e : misfit(union, value, path);
             }
         }
-        if (value instanceof Map<?, ?> named && named.size() == 1) {
+        if (rounding >= 0) {
+            branch(rounding, types.get(rounding), value, path);
+            return;
+        }
+        if (presetDepth == 0 && value instanceof Map<?, ?> named && named.size() == 1) {
             Integer index = union.getIndexNamed((String) named.keySet().iterator().next());
             if (index != null) {
                 branch(index, types.get(index), named.values().iterator().next(), path);
@@ -125,6 +161,16 @@ final class AvroWriting {
             }
         }
         throw why == null ? misfit(union, value, path) : why;
+    }
+
+    /// Whether it would be read as another number.
+    private static boolean rounds(Schema schema, BigDecimal number) {
+        String near = switch (schema.getType()) {
+            case FLOAT -> Float.toString(number.floatValue());
+            case DOUBLE -> Double.toString(number.doubleValue());
+            default -> null;
+        };
+        return near != null && (NO_NUMBERS.contains(near) || new BigDecimal(near).compareTo(number) != 0);
     }
 
     /// Writes all of it or nothing.
@@ -144,9 +190,10 @@ final class AvroWriting {
         }
     }
 
-    private static long whole(Schema schema, Object value, String path) {
+    private long whole(Schema schema, Object value, String path) {
         try {
-            Long number = value instanceof String text ? AvroTime.number(schema.getLogicalType(), text)
+            Long number = value instanceof String text && presetDepth == 0
+                    ? AvroTime.number(schema.getLogicalType(), text)
                     : (Long) as(BigDecimal.class, schema, value, path).longValueExact();
             if (number == null) throw misfit(schema, value, path);
             return schema.getType() == Schema.Type.INT ? Math.toIntExact(number) : number;
@@ -163,17 +210,25 @@ final class AvroWriting {
         return number.toString();
     }
 
-    private static byte[] binary(Schema schema, Object value, String path) {
+    private byte[] binary(Schema schema, Object value, String path) {
         boolean isFixed = schema.getType() == Schema.Type.FIXED;
         try {
-            if (schema.getLogicalType() instanceof LogicalTypes.Decimal type) {
+            if (presetDepth == 0 && schema.getLogicalType() instanceof LogicalTypes.Decimal type
+                    && !(isFixed && schema.getFixedSize() > AvroReading.DECIMAL_BYTES_MAX)) {
                 BigDecimal number = as(BigDecimal.class, schema, value, path);
                 var conversion = new Conversions.DecimalConversion();
                 return isFixed ? conversion.toFixed(number, schema, type).bytes()
                         : conversion.toBytes(number, schema, type).array();
             }
-            byte[] bytes = Base64.getDecoder().decode(as(String.class, schema, value, path));
-            if (!isFixed || bytes.length == schema.getFixedSize()) return bytes;
+            String text = as(String.class, schema, value, path);
+            byte[] given = presetDepth > 0 ? text.getBytes(StandardCharsets.ISO_8859_1)
+                    : Base64.getDecoder().decode(text);
+            if (!isFixed || given.length == schema.getFixedSize()) return given;
+            // Avro's readers fill up a short default with zeros, and cut a long one.
+            if (presetDepth > 0 && schema.getFixedSize() <= AvroReading.DECIMAL_BYTES_MAX) {
+                presetChars += schema.getFixedSize();
+                return Arrays.copyOf(given, schema.getFixedSize());
+            }
         } catch (AvroRuntimeException | IllegalArgumentException e) {
             throw misfit(schema, value, path);
         }

@@ -2,14 +2,16 @@ package moldau.registry.format;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 
@@ -37,6 +39,8 @@ final class JsonDocuments {
     private final Map<String, Object> trees = new LinkedHashMap<>();
     /// Schemas within the documents that have an `$id`.
     private final Map<String, Object> identified = new HashMap<>();
+    /// By the schema with an address of its own in which they stand.
+    private final Map<Object, Map<String, Object>> anchors = new IdentityHashMap<>();
     private final Object root;
 
     /// @throws IllegalArgumentException if a `$ref` leads nowhere
@@ -48,19 +52,32 @@ final class JsonDocuments {
             if (trees.get(name) instanceof Map<?, ?> map && map.get("$id") instanceof String id) texts.put(id, each);
         });
         trees.put(BASE, root);
+        for (Object each : trees.values()) walk(each, each, this::identify);
+        var all = new ArrayList<Map.Entry<Map<String, Object>, String>>();
         for (Object each : trees.values()) {
-            walk(each, schema -> {
-                if (schema.getOrDefault("$id", schema.get("id")) instanceof String id) {
-                    identified.put(id.replaceFirst("#$", ""), schema);
-                }
-                if (schema.get("$anchor") instanceof String anchor) identified.put("#" + anchor, schema);
+            String draft = String.valueOf(JsonKeywords.of(each).all().get("$schema"));
+            walk(each, each, (schema, home) -> {
+                if (schema.get("$ref") instanceof String ref) schema.put("$ref", new Pointer(follow(ref, home, each)));
+                all.add(Map.entry(schema, draft));
             });
         }
-        for (Object each : trees.values()) {
-            walk(each, schema -> {
-                if (schema.get("$ref") instanceof String ref) schema.put("$ref", new Pointer(follow(ref, each)));
-            });
+        // Only at the end, since a pointer may lead through what a draft passes over.
+        all.forEach(each -> JsonDrafts.dropIgnored(each.getKey(), each.getValue()));
+        all.forEach(each -> JsonDrafts.settleUnevaluated(each.getKey()));
+    }
+
+    private void identify(Map<String, Object> schema, Object home) {
+        var names = new ArrayList<String>();
+        if (id(schema) instanceof String id) names.add(id.replaceFirst("#$", ""));
+        if (schema.get("$anchor") instanceof String anchor) names.add("#" + anchor);
+        for (String each : names) {
+            identified.put(each, schema);
+            anchors.computeIfAbsent(home, _ -> new HashMap<>()).put(each, schema);
         }
+    }
+
+    private static Object id(Map<String, Object> schema) {
+        return schema.getOrDefault("$id", schema.get("id"));
     }
 
     Object root() {
@@ -86,35 +103,46 @@ final class JsonDocuments {
         return "/" + name.replaceFirst("^(\\.{0,2}/)+", "");
     }
 
-    private static void walk(Object value, Consumer<Map<String, Object>> visitor) {
-        if (value instanceof List<?> list) list.forEach(each -> walk(each, visitor));
+    /// @param outer the nearest schema around that has an address of its own; the visitor is told the same
+    private static void walk(Object value, Object outer, BiConsumer<Map<String, Object>, Object> visitor) {
+        if (value instanceof List<?> list) list.forEach(each -> walk(each, outer, visitor));
         if (!(value instanceof Map)) return;
         Map<String, Object> schema = JsonFields.of(value).all();
-        visitor.accept(schema);
+        Object home = id(schema) instanceof String id && !id.isEmpty() && !id.startsWith("#") ? schema : outer;
+        visitor.accept(schema, home);
         schema.forEach((keyword, below) -> {
             if (NAMES.contains(keyword) && below instanceof Map<?, ?> named) {
-                named.values().forEach(each -> walk(each, visitor));
+                named.values().forEach(each -> walk(each, home, visitor));
             } else if (!VALUES.contains(keyword)) {
-                walk(below, visitor);
+                walk(below, home, visitor);
             }
         });
     }
 
-    private Object follow(String ref, Object home) {
+    private Object follow(String ref, Object home, Object document) {
         int hash = ref.indexOf('#');
         String address = hash < 0 ? ref : ref.substring(0, hash);
         String fragment = hash < 0 ? "" : ref.substring(hash + 1);
         if (JsonSchema.isDraft(address)) return true;
-        Object at = address.isEmpty() ? home : find(trees, address);
-        if (at == null) at = find(identified, address);
-        if (at == null) throw unknown(address);
-        if (!fragment.isEmpty() && !fragment.startsWith("/")) {
-            at = identified.get("#" + fragment);
-        } else if (!fragment.isEmpty()) {
-            String pointer = URLDecoder.decode(fragment.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
-            for (String step : pointer.split("/")) at = below(at, step.replace("~1", "/").replace("~0", "~"));
-        }
+        Object start = address.isEmpty() ? home : find(trees, address);
+        if (start == null) start = find(identified, address);
+        if (start == null) throw unknown(address);
+        Object at = within(start, fragment);
+        // Generators give each schema an `$id`, and go on pointing from the top.
+        if (at == null && address.isEmpty()) at = within(document, fragment);
         if (at == null) throw new IllegalArgumentException("the $ref '" + ref + "' points at nothing");
+        return at;
+    }
+
+    /// Null if there is nothing.
+    private Object within(Object start, String fragment) {
+        if (fragment.isEmpty()) return start;
+        if (!fragment.startsWith("/")) {
+            return anchors.getOrDefault(start, Map.of()).getOrDefault("#" + fragment, identified.get("#" + fragment));
+        }
+        Object at = start;
+        String pointer = URLDecoder.decode(fragment.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
+        for (String step : pointer.split("/")) at = below(at, step.replace("~1", "/").replace("~0", "~"));
         return at;
     }
 

@@ -1,7 +1,5 @@
 package moldau.registry.format;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -99,12 +97,17 @@ record JsonKeywords(Map<String, Object> all) {
         return all.getOrDefault(all.get("items") instanceof List ? "additionalItems" : "items", true);
     }
 
+    BigDecimal leastContained() {
+        return number("minContains") == null ? BigDecimal.ONE : number("minContains");
+    }
+
     /// The schemas that a property of this name must fit.
     List<Object> property(String name) {
         var schemas = new ArrayList<>();
         if (map("properties").containsKey(name)) schemas.add(map("properties").get(name));
         map("patternProperties").forEach((pattern, schema) -> {
-            if (matches(pattern, name)) schemas.add(schema);
+            JsonEffort.current().spend(pattern.length());
+            if (JsonEffort.pattern(pattern).matches(name)) schemas.add(schema);
         });
         return schemas.isEmpty() ? List.of(others()) : schemas;
     }
@@ -112,14 +115,5 @@ record JsonKeywords(Map<String, Object> all) {
     /// The schema of properties that are not named.
     Object others() {
         return all.getOrDefault("additionalProperties", true);
-    }
-
-    /// In linear time. What RE2 cannot read is taken to match.
-    private static boolean matches(String pattern, String name) {
-        try {
-            return Pattern.compile(pattern).matcher(name).find();
-        } catch (PatternSyntaxException e) {
-            return true;
-        }
     }
 }

@@ -10,19 +10,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import moldau.registry.json.PlainJson;
 
 /// Where a reader's JSON Schema refuses what a writer's allows. In general that cannot be decided: what is not seen
 /// to be allowed counts as refused. As other registries have it, `oneOf` is read as `anyOf`, and a property with a
 /// default may become required.
 final class JsonNarrowings {
-    private static final int STEPS_MAX = 2_000_000;
+    /// Of [JsonEffort].
+    private static final int STEPS_PER_COMPARISON = 5;
     private static final int DEPTH_MAX = 200;
     private static final List<String> CHOICES = List.of("anyOf", "oneOf");
     /// Keywords that are only compared: the reader may drop them, and neither add nor change them.
-    private static final List<String> OPAQUE = List.of("if", "then", "else", "contains", "minContains", "maxContains",
-            "propertyNames", "unevaluatedProperties", "unevaluatedItems", "$dynamicRef", "$recursiveRef");
+    private static final List<String> OPAQUE = List.of("if", "then", "else", "contains", "maxContains", "propertyNames",
+            "unevaluatedProperties", "unevaluatedItems", "$dynamicRef", "$recursiveRef");
     private static final List<String> DEPENDENCIES = List.of("dependencies", "dependentRequired", "dependentSchemas");
+    private static final List<String> OF_TEXTS = List.of("pattern", "format", "contentEncoding", "contentMediaType");
+    /// Keywords that have their meaning only together, in one schema.
+    private static final List<List<String>> TOGETHER = List.of(List.of("prefixItems", "items", "additionalItems"),
+            List.of("if", "then", "else"), List.of("contains", "minContains", "maxContains"),
+            List.of("minimum", "exclusiveMinimum"), List.of("maximum", "exclusiveMaximum"));
+    /// The letters with which all that fits a pattern begins.
+    private static final Pattern BEGINNING = Pattern.compile("\\^(?>([\\w-]*)(?![?*{]))[^|]*");
 
     /// Pairs of schemas, by identity.
     private static final class Pairs {
@@ -40,7 +50,6 @@ final class JsonNarrowings {
     /// Those that are being compared: who comes to them again has gone round a circle and found nothing.
     private final Pairs open = new Pairs();
     private List<String> found = new ArrayList<>();
-    private int steps;
     private int depth;
 
     private JsonNarrowings() {}
@@ -48,17 +57,18 @@ final class JsonNarrowings {
     static List<String> of(Object reader, Object writer) {
         var narrowings = new JsonNarrowings();
         try {
-            narrowings.compare(reader, writer, "#");
-        } catch (TooInvolved | StackOverflowError e) {
+            return JsonEffort.bounded(0, () -> {
+                narrowings.compare(reader, writer, "#");
+                return narrowings.found.stream().distinct().toList();
+            });
+        } catch (JsonEffort.TooInvolved | PatternSyntaxException | StackOverflowError e) {
             return List.of("#: the schemas are too involved to be compared");
         }
-        return narrowings.found.stream().distinct().toList();
     }
 
-    private static final class TooInvolved extends RuntimeException {}
-
     private void step() {
-        if (++steps > STEPS_MAX || depth > DEPTH_MAX) throw new TooInvolved();
+        JsonEffort.current().spend(STEPS_PER_COMPARISON);
+        if (depth > DEPTH_MAX) throw new JsonEffort.TooInvolved();
     }
 
     private void compare(Object reader, Object writer, String path) {
@@ -113,6 +123,12 @@ final class JsonNarrowings {
 
     private static JsonKeywords both(JsonKeywords first, JsonKeywords second) {
         var all = new LinkedHashMap<>(second.all());
+        for (List<String> each : TOGETHER) {
+            if (each.stream().anyMatch(first.all()::containsKey)) all.keySet().removeAll(each);
+        }
+        if (!first.map("patternProperties").isEmpty() && !second.map("patternProperties").isEmpty()) {
+            all.remove("additionalProperties");
+        }
         all.putAll(first.all());
         var properties = new LinkedHashMap<>(second.map("properties"));
         first.map("properties").forEach((name, schema) -> properties.merge(name, schema,
@@ -153,9 +169,10 @@ final class JsonNarrowings {
             if (!isAllowed) found.add(path + ": the type " + each + " may be written, and is not allowed");
         }
         values(reader.values(), writer.values(), path);
+        if (reader.all().containsKey("const")) values(reader.without("const").values(), writer.values(), path);
         if (types.contains("string")) {
             sizes(reader, writer, "Length", path);
-            kept("pattern", reader.all(), writer.all(), path);
+            for (String each : OF_TEXTS) kept(each, reader.all(), writer.all(), path);
         }
         if (types.contains("number") || types.contains("integer")) numbers(reader, writer, path);
         if (types.contains("array")) arrays(reader, writer, path);
@@ -220,6 +237,9 @@ final class JsonNarrowings {
     private void arrays(JsonKeywords reader, JsonKeywords writer, String path) {
         sizes(reader, writer, "Items", path);
         if (Boolean.TRUE.equals(reader.all().get("uniqueItems"))) kept("uniqueItems", reader.all(), writer.all(), path);
+        if (reader.all().containsKey("contains") && reader.leastContained().compareTo(writer.leastContained()) > 0) {
+            found.add(path + ": 'contains' asks for more items than may be written");
+        }
         int named = Math.max(reader.tuple().size(), writer.tuple().size());
         for (int i = 0; i <= named; i++) {
             compare(reader.item(i), writer.item(i), path + "/items" + (i < named ? "/" + i : ""));
@@ -242,6 +262,12 @@ final class JsonNarrowings {
             compare(reader.map("patternProperties").getOrDefault(each, reader.others()),
                     writer.map("patternProperties").getOrDefault(each, writer.others()),
                     path + "/patternProperties/" + each);
+            if (writer.map("patternProperties").containsKey(each)) continue;
+            // A name that fits a new pattern may be written by one of the old.
+            writer.map("patternProperties").forEach((old, schema) -> {
+                if (areApart(each, old)) return;
+                compare(reader.map("patternProperties").get(each), schema, path + "/patternProperties/" + each);
+            });
         }
         compare(reader.others(), writer.others(), path + "/additionalProperties");
         for (String keyword : DEPENDENCIES) {
@@ -249,6 +275,15 @@ final class JsonNarrowings {
                 kept(name, reader.map(keyword), writer.map(keyword), path + "/" + keyword);
             }
         }
+    }
+
+    /// Whether it is plain that no name fits both patterns.
+    private boolean areApart(String pattern, String other) {
+        step();
+        var one = BEGINNING.matcher(pattern);
+        var two = BEGINNING.matcher(other);
+        return one.matches() && two.matches() && !one.group(1).startsWith(two.group(1))
+                && !two.group(1).startsWith(one.group(1));
     }
 
     private void property(JsonKeywords reader, JsonKeywords writer, String name, String path) {

@@ -1,11 +1,13 @@
 package moldau.registry.format;
 
 import com.networknt.schema.AbsoluteIri;
+import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
@@ -48,7 +50,8 @@ final class JsonSchema implements ParsedSchema {
 
     private static SchemaRegistry registry(JsonDocuments documents) {
         return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7,
-                builder -> builder.schemaLoader(new ReferencesOnly(documents)));
+                builder -> builder.schemaLoader(new ReferencesOnly(documents)).schemaRegistryConfig(
+                        SchemaRegistryConfig.builder().regularExpressionFactory(JsonEffort::pattern).build()));
     }
 
     /// The only way by which the library comes to a document. Its own would also read addresses and the class path.
@@ -100,14 +103,37 @@ final class JsonSchema implements ParsedSchema {
 
     private static void check(Schema schema, String json) {
         try {
-            String faults = schema.validate(json, InputFormat.JSON).stream().limit(FAULTS_TOLD)
+            String faults = JsonEffort.bounded(json.length(),
+                    () -> schema.validate(new BoundedValidation(schema), json, InputFormat.JSON))
+                    .stream().limit(FAULTS_TOLD)
                     .map(each -> (each.getInstanceLocation() + ": " + each.getMessage()).replaceFirst("^: ", ""))
                     .collect(Collectors.joining("; "));
             if (!faults.isEmpty()) throw new IllegalArgumentException(faults);
         } catch (SchemaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (JsonEffort.TooInvolved e) {
+            throw new IllegalArgumentException("it takes too many steps to judge it by the schema");
         } catch (StackOverflowError e) {
-            throw new IllegalArgumentException("the schema refers to itself without end");
+            throw new IllegalArgumentException("the schema refers to itself without end, or a text is too long for"
+                    + " its pattern");
+        }
+    }
+
+    private static final class BoundedValidation extends ExecutionContext {
+        private static final int STEPS_PER_KEYWORD = 5;
+        private static final int FAULTS_MAX = 100_000;
+
+        private final JsonEffort effort = JsonEffort.current();
+
+        BoundedValidation(Schema schema) {
+            super(schema.createExecutionContext().getExecutionConfig());
+        }
+
+        @Override
+        public void evaluationPathAddLast(String keyword) {
+            effort.spend(STEPS_PER_KEYWORD);
+            if (getErrors().size() > FAULTS_MAX) throw new JsonEffort.TooInvolved();
+            super.evaluationPathAddLast(keyword);
         }
     }
 

@@ -4,9 +4,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -15,6 +17,8 @@ import java.util.function.Function;
 final class ProtoBreaks {
     private final List<String> found = new ArrayList<>();
     private final Set<List<Descriptor>> compared = new HashSet<>();
+    /// A chain of messages may be longer than a stack is deep.
+    private final Queue<List<Descriptor>> waiting = new ArrayDeque<>();
 
     private ProtoBreaks() {}
 
@@ -24,6 +28,7 @@ final class ProtoBreaks {
         }
         var breaks = new ProtoBreaks();
         breaks.messages(reader::findMessageTypeByName, writer.getMessageTypes());
+        for (List<Descriptor> pair; (pair = breaks.waiting.poll()) != null; ) breaks.fields(pair.get(0), pair.get(1));
         return breaks.found;
     }
 
@@ -41,7 +46,10 @@ final class ProtoBreaks {
     }
 
     private void message(Descriptor reader, Descriptor writer) {
-        if (reader == writer || !compared.add(List.of(reader, writer))) return;
+        if (reader != writer && compared.add(List.of(reader, writer))) waiting.add(List.of(reader, writer));
+    }
+
+    private void fields(Descriptor reader, Descriptor writer) {
         for (FieldDescriptor each : reader.getFields()) {
             FieldDescriptor written = writer.findFieldByNumber(each.getNumber());
             if (each.isRequired() && (written == null || !written.isRequired())) {
@@ -53,11 +61,18 @@ final class ProtoBreaks {
             if (reader.findFieldByNumber(each.getNumber()) != null) continue;
             if (each.isRequired()) add(each, "is required of the writer, and unknown");
             OneofDescriptor oneOf = each.getRealContainingOneof();
-            if (oneOf != null && reader.getRealOneofs().stream().anyMatch(it -> it.getName().equals(oneOf.getName()))) {
+            if (oneOf != null && reader.getRealOneofs().stream().anyMatch(it -> isSame(it, oneOf))) {
                 add(each, "is missing from the oneof " + oneOf.getName());
             }
         }
         for (OneofDescriptor each : reader.getRealOneofs()) oneOf(each, writer);
+    }
+
+    /// The name of a oneof is not written, and may change.
+    private static boolean isSame(OneofDescriptor reader, OneofDescriptor writer) {
+        return reader.getName().equals(writer.getName()) || reader.getFields().stream()
+                .map(each -> writer.getContainingType().findFieldByNumber(each.getNumber()))
+                .anyMatch(each -> each != null && each.getRealContainingOneof() == writer);
     }
 
     /// Of fields that are written side by side a oneof keeps the last.

@@ -29,6 +29,8 @@ import java.util.function.Supplier;
 final class ProtoDescriptors {
     private static final Set<String> SCALARS = Set.of("double", "float", "int32", "int64", "uint32", "uint64",
             "sint32", "sint64", "fixed32", "fixed64", "sfixed32", "sfixed64", "bool", "string", "bytes");
+    /// `protoc` stops at 32. Printing a file takes time by the cube of its depth.
+    private static final int NESTING_MAX = 100;
 
     private final boolean isProto3;
 
@@ -52,7 +54,7 @@ final class ProtoDescriptors {
         }
         options(parsed.getOptions(), file::getOptionsBuilder);
         for (TypeElement each : parsed.getTypes()) {
-            if (each instanceof MessageElement message) file.addMessageType(making.message(message));
+            if (each instanceof MessageElement message) file.addMessageType(making.message(message, 1));
             else file.addEnumType(enumeration((EnumElement) each));
         }
         return file.build();
@@ -65,12 +67,13 @@ final class ProtoDescriptors {
         return made;
     }
 
-    private DescriptorProto.Builder message(MessageElement parsed) {
+    private DescriptorProto.Builder message(MessageElement parsed, int depth) {
+        if (depth > NESTING_MAX) throw new IllegalArgumentException("it is nested more than " + NESTING_MAX + " deep");
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(parsed.getName());
         options(parsed.getOptions(), message::getOptionsBuilder);
         // These come before the types made for maps: payloads name a message by its index.
         for (TypeElement each : parsed.getNestedTypes()) {
-            if (each instanceof MessageElement nested) message.addNestedType(message(nested));
+            if (each instanceof MessageElement nested) message.addNestedType(message(nested, depth + 1));
             else message.addEnumType(enumeration((EnumElement) each));
         }
         for (FieldElement each : parsed.getFields()) field(message, each);

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
 import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
@@ -18,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import moldau.registry.json.PlainJson;
 
 /// A `.proto` file. What it refers to are its imports.
 ///
@@ -79,9 +79,7 @@ final class ProtobufSchema implements ParsedSchema {
             Descriptor named = named(payload);
             Descriptor type = named == null ? indexed(payload) : named;
             DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-            // Without the fields that have their default, `value.count = 0` would find nothing.
-            return PlainJson.read(JsonFormat.printer().usingTypeRegistry(types)
-                    .preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence().print(message));
+            return ProtoJson.read(message, types);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -112,7 +110,7 @@ final class ProtobufSchema implements ParsedSchema {
         for (int i = 0; i < Math.max(1, count); i++) {
             List<Descriptor> choices = message == null ? file.getMessageTypes() : message.getNestedTypes();
             int index = count == 0 ? 0 : count < 0 || choices.isEmpty() || in.isAtEnd() ? -1 : in.readSInt32();
-            if (index < 0 || index >= choices.size()) {
+            if (index < 0 || index >= choices.size() || choices.get(index).getOptions().getMapEntry()) {
                 if (mayBeTag && !messages.isEmpty()) return file.getMessageTypes().getFirst();
                 throw new IllegalArgumentException("it names a message that the schema does not have");
             }
@@ -122,10 +120,13 @@ final class ProtobufSchema implements ParsedSchema {
         return message;
     }
 
-    /// @param name with the package or without
+    /// @param name with the package or without; that of a nested one alone, if no other has it
     /// @return null if there is none
     private Descriptor message(String name) {
-        return messages.getOrDefault(name, messages.get(file.getPackage() + "." + name));
+        Descriptor message = messages.getOrDefault(name, messages.get(file.getPackage() + "." + name));
+        if (message != null) return message;
+        List<Descriptor> alike = messages.values().stream().filter(each -> each.getName().equals(name)).toList();
+        return alike.size() == 1 ? alike.getFirst() : null;
     }
 
     @Override
@@ -136,12 +137,11 @@ final class ProtobufSchema implements ParsedSchema {
                     + ", but " + messages.keySet()));
         }
         try {
-            DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-            JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(value), message);
+            Message message = ProtoJson.write(type, value, types);
             var bytes = new ByteArrayOutputStream();
             CodedOutputStream out = CodedOutputStream.newInstance(bytes);
             for (int each : indexes(type)) out.writeSInt32NoTag(each);
-            message.build().writeTo(out);
+            message.writeTo(out);
             out.flush();
             return bytes.toByteArray();
         } catch (IOException | UninitializedMessageException e) {

@@ -2,6 +2,7 @@ package moldau.registry.json;
 
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -111,6 +112,7 @@ public final class PlainJson {
             }
             case Boolean flag -> json.writeBoolean(flag);
             case BigDecimal number -> json.writeNumber(number);
+            case BigInteger number -> json.writeNumber(number);
             case Double number -> json.writeNumber(number);
             case Float number -> json.writeNumber(number);
             case Number number -> json.writeNumber(number.longValue());

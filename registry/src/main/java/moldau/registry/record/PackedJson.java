@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.registry.json.PlainJson;
 import org.msgpack.core.MessageBufferPacker;
+import org.msgpack.core.MessageFormat;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 import tools.jackson.core.JsonGenerator;
@@ -60,8 +62,10 @@ public final class PackedJson {
             return narrowed;
         }
         if (!(value instanceof BigDecimal number)) return value;
+        if (Double.isInfinite(number.doubleValue())) throw new IllegalArgumentException(number + " is too large");
         if (number.scale() != 0) return number.doubleValue();
         if (number.unscaledValue().bitLength() < Long.SIZE) return number.longValue();
+        if (number.signum() > 0 && number.unscaledValue().bitLength() == Long.SIZE) return number.unscaledValue();
         throw new IllegalArgumentException(number + " has more than 64 bits");
     }
 
@@ -109,7 +113,8 @@ public final class PackedJson {
                 }
                 case BOOLEAN -> in.unpackBoolean();
                 case INTEGER -> new BigDecimal(in.unpackBigInteger());
-                case FLOAT -> in.unpackDouble();
+                case FLOAT -> in.getNextFormat() == MessageFormat.FLOAT32 ? (Object) in.unpackFloat()
+                        : (Object) in.unpackDouble();
                 case STRING -> new String(payload(in, in.unpackRawStringHeader(), size), StandardCharsets.UTF_8);
                 case BINARY -> Base64.getEncoder().encodeToString(payload(in, in.unpackBinaryHeader(), size));
                 case EXTENSION -> {
@@ -151,6 +156,7 @@ public final class PackedJson {
                 case null -> out.packNil();
                 case Boolean flag -> out.packBoolean(flag);
                 case Long number -> out.packLong(number);
+                case BigInteger number -> out.packBigInteger(number);
                 case Double number -> out.packDouble(number);
                 case List<?> list -> {
                     out.packArrayHeader(list.size());

@@ -58,7 +58,7 @@ public final class Where {
         Object wanted = wanted(comparison.group(3));
         return record -> {
             Object found = found(record, path);
-            return found != null && compare(found, sign, wanted);
+            return found == null ? wanted == null && sign.equals("=") : compare(found, sign, wanted);
         };
     }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.Any;
+import com.google.protobuf.BytesValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,7 +68,25 @@ class FormatsTest {
             both     | {'$ref':'#/definitions/a','definitions':{'a':{'type':'string'}}} | {'type':'string'}
             backward | {'properties':{'n':{'$ref':'#'}},'maxProperties':1} | {'properties':{'n':{'$ref':'#'}}}
             backward | {'anyOf':[{'type':'integer'},LIST]} | {'anyOf':[{'type':'number'},LIST]}
-            """.replace("CLOSED", "'additionalProperties':false")
+            forward  | {'const':2} | {'const':2,'enum':[1]}
+            neither  | {'format':'date'} | {'format':'date-time'}
+            forward  | {D20,'contains':{'const':1},'minContains':0} | {D20,'contains':{'const':1}}
+            forward  | {D20,SEALED,'properties':{'a':{}}} | {D20,SEALED}
+            forward  | {D20,SEALED,'allOf':[{'properties':{'a':{},'b':{}}}]} | {D20,SEALED,'properties':{'a':{}}}
+            neither  | {D20,SEALED,'anyOf':[{'properties':{'a':{}}}]} | {D20,SEALED,'anyOf':[{'properties':{'b':{}}}]}
+            both     | {D20,SEALED,'anyOf':[{'required':['a']}]} | {D20,SEALED,'anyOf':[{'required':['a']}],'title':''}
+            neither  | {D20,'unevaluatedItems':false,'prefixItems':[{}]} | {D20,'unevaluatedItems':false}
+            forward  | {D7,'$ref':'#/definitions/a','definitions':{'a':{}},'maxLength':3} | {'maxLength':3}
+            forward  | {D7,'dependentRequired':{'a':['b']}} | {D20,'dependentRequired':{'a':['b']}}
+            forward  | {CLOSED,'patternProperties':{'^a':{}}} | {CLOSED,'patternProperties':{'^a':{},'^ab':false}}
+            backward | {CLOSED,'patternProperties':{'^a':{}}} | {CLOSED,'patternProperties':{'^a':{},'^b':{'const':1}}}
+            forward  | {CLOSED,NOT_A,'properties':{'a':{}}} | {CLOSED,NOT_A}
+            neither  | {'allOf':[{NOT_A},{CLOSED,'patternProperties':{'^a':{}}}]} | {CLOSED,NOT_A}
+            forward  | {'allOf':[{'items':[{}]},{'items':[{},{}],ENDED}]} | {'items':[{}],ENDED}
+            """.replace("CLOSED", "'additionalProperties':false").replace("SEALED", "'unevaluatedProperties':false")
+            .replace("ENDED", "'additionalItems':false").replace("NOT_A", "'patternProperties':{'^(?!a)':{}}")
+            .replace("D7", "'$schema':'http://json-schema.org/draft-07/schema#'")
+            .replace("D20", "'$schema':'https://json-schema.org/draft/2020-12/schema'")
             .replace("LIST", "{'type':'array','items':{'$ref':'#'}}");
     /// What stands within `message M`.
     private static final String PROTOBUF_CASES = """
@@ -91,6 +111,7 @@ class FormatsTest {
             neither  | message A { int32 a = 1; } | message A { string a = 1; }
             backward | int32 a = 1; | int32 a = 1; message A {}
             backward | oneof o { int32 a = 1; } | oneof o { int32 a = 1; int32 b = 2; }
+            backward | oneof o { int32 a = 1; } | oneof renamed { int32 a = 1; int32 b = 2; }
             forward  | int32 a = 1; int32 b = 2; | oneof o { int32 a = 1; int32 b = 2; }
             forward  | oneof o { int32 a = 1; } int32 b = 2; | oneof o { int32 a = 1; int32 b = 2; }
             """;
@@ -227,6 +248,130 @@ class FormatsTest {
         assertRefused("/to", () -> hex(order, "{'to':1}", null));
         assertRefused("/type", () -> parse(SchemaType.JSON, "{'type':'text'}").checkNew());
         assertRefused("points at nothing", () -> parse(SchemaType.JSON, "{'$ref':'#/nope'}"));
+    }
+
+    @Test
+    void aPointerOrAnAnchorIsOfTheSchemaInWhichItStands() {
+        String bundle = "{'properties':{'a':{'$ref':'https://shop.example/a'}},'definitions':{'x':{},"
+                + "'a':{'$id':'https://shop.example/a','items':{'$ref':'#/definitions/x'},'definitions':{'x':%s}}}}";
+        assertEquals(1, parse(SchemaType.JSON, bundle.formatted("{'maxLength':1}"))
+                .whyUnreadable(parse(SchemaType.JSON, bundle.formatted("{}"))).size());
+        String own = "{'items':{'$ref':'a.json'},'definitions':{'x':{'$id':'#x'}}}";
+        String other = "{'items':{'$ref':'#x'},'definitions':{'x':{'$id':'#x','maxLength':%d}}}";
+        assertEquals(1, parse(SchemaType.JSON, own, "a.json", other.formatted(1))
+                .whyUnreadable(parse(SchemaType.JSON, own, "a.json", other.formatted(2))).size());
+    }
+
+    @Test
+    void aUnionOfAvroRoundsANumberOnlyIfNoTypeHoldsIt() {
+        ParsedSchema number = parse(SchemaType.AVRO, "['float','double','long']");
+        for (String each : List.of("0.1", "0.123456789", "9007199254740993", "1.0E-60")) {
+            assertEquals(each, json(number, hex(number, each, null)));
+        }
+        assertEquals("0.12345678901234568", json(number, hex(number, "0.12345678901234567890", null)));
+        ParsedSchema rough = parse(SchemaType.AVRO, "['null','float']");
+        assertEquals("0.12345679", json(rough, hex(rough, "0.123456789", null)));
+    }
+
+    private static ParsedSchema avroRecord(String fields) {
+        return parse(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}");
+    }
+
+    @Test
+    void aDefaultOfAvroIsWrittenAsItsSchemaSpellsIt() {
+        ParsedSchema all = avroRecord("""
+                {'name':'a','type':{'type':'bytes','logicalType':'decimal','precision':3,'scale':1},'default':'\u00ff'},
+                {'name':'b','type':['null','string'],'default':'b'},
+                {'name':'c','type':'double','default':'NaN'},
+                {'name':'d','type':{'type':'record','name':'D','fields':[{'name':'e','type':'int','default':4}]},
+                 'default':{}}""");
+        assertEquals("{'a':-0.1,'b':'b','c':'NaN','d':{'e':4}}", json(all, hex(all, "{}", null)));
+        assertEquals(List.of(), all.whyUnreadable(avroRecord("")));
+    }
+
+    @Test
+    void aDefaultThatCannotBeReadIsNone() {
+        for (String each : List.of("'type':'string','default':null", "'type':'int','default':'0'",
+                "'type':'R','default':{}")) {
+            ParsedSchema reader = avroRecord("{'name':'a'," + each + "}");
+            assertTrue(reader.whyUnreadable(avroRecord("")).toString().contains("does not fit"), each);
+            assertEquals(List.of(), reader.whyUnreadable(avroRecord("{'name':'a'," + each + ",'doc':''}")));
+            assertRefused("default does not fit", () -> hex(reader, "{}", null));
+        }
+    }
+
+    @Test
+    void normalisingAvroLeavesValuesAlone() {
+        String field = "{'name':'a','aliases':['y','x'],'type':{'type':'map','values':{'type':'array','items':'int'}},"
+                + "'default':{'aliases':[2,1]}}";
+        String normal = avroRecord(field).text(true).replace('"', '\'');
+        assertTrue(normal.contains("'default':{'aliases':[2,1]},'aliases':['x','y']"), normal);
+    }
+
+    @Test
+    void protobufThatIsOfAnotherTypeIsNotShownAsZero() {
+        ParsedSchema schema = parse(SchemaType.PROTOBUF,
+                "syntax='proto3'; message M { int32 a = 1; repeated N n = 2; message N { int32 b = 1; } }");
+        assertRefused("M.a", () -> json(schema, "00" + "0a0141"));
+        assertRefused("M.N.b", () -> json(schema, "00" + "12030a0141"));
+        assertEquals("{'a':1,'n':[]}", json(schema, "00" + "0801" + "1801"), "a field of a later version");
+        assertEquals("{'b':7}", json(schema, "030a014e" + "0807"), "as Apicurio names a nested message");
+    }
+
+    @Test
+    void protobufTakesNoDayThatThereIsNot() {
+        ParsedSchema order = parse(SchemaType.PROTOBUF, ORDER, "money.proto", MONEY);
+        assertRefused("is no time", () -> hex(order, "{'at':'2026-02-30T00:00:00Z'}", "Order"));
+        assertRefused("does not have", () -> json(order, "040202"));
+    }
+
+    /// Records of which each has the one before twice, down to one with this field.
+    private static ParsedSchema doubling(String field) {
+        String type = "{'type':'record','name':'R0','fields':[" + field + "]}";
+        for (int i = 1; i < 40; i++) {
+            type = ("{'type':'record','name':'R%d','fields':[{'name':'a','type':%s,'default':{}},"
+                    + "{'name':'b','type':'R%d','default':{}}]}").formatted(i, type, i - 1);
+        }
+        return parse(SchemaType.AVRO, type);
+    }
+
+    @Test
+    void aSmallSchemaOfAvroMakesLittleWork() {
+        ParsedSchema numbers = doubling("{'name':'a','type':'int'}");
+        assertEquals(1, doubling("{'name':'a','type':'string'}").whyUnreadable(numbers).size());
+        assertEquals(List.of(), doubling("{'name':'a','type':'long'}").whyUnreadable(numbers));
+        assertRefused("too many", () -> hex(doubling("{'name':'a','type':'null','default':null},"
+                + "{'name':'b','type':'string','default':'" + "b".repeat(10_000) + "'}"), "{}", null));
+        assertRefused("MB of JSON", () -> json(parse(SchemaType.AVRO, "{'type':'array','items':{'type':'record',"
+                + "'name':'R','fields':[{'type':'null','name':'" + "a".repeat(10_000) + "'}]}}"), "80800200"));
+    }
+
+    @Test
+    void aSmallJsonSchemaMakesLittleWork() {
+        String pattern = "'(.*a){30}b'";
+        String text = "'" + "a".repeat(60) + "'";
+        assertRefused("too many steps", () -> hex(parse(SchemaType.JSON, "{'pattern':" + pattern + "}"), text, null));
+        assertEquals(List.of("#: the schemas are too involved to be compared"),
+                parse(SchemaType.JSON, "{'patternProperties':{" + pattern + ":false}}")
+                        .whyUnreadable(parse(SchemaType.JSON, "{'properties':{" + text + ":{}}}")));
+        var doubling = new StringBuilder("{'$ref':'#/definitions/0','definitions':{");
+        for (int i = 0; i < 40; i++) {
+            doubling.append("'%d':{'allOf':[{'$ref':'#/definitions/%d'},{'$ref':'#/definitions/%2$d'}]},"
+                    .formatted(i, i + 1));
+        }
+        assertRefused("too many steps", () -> hex(parse(SchemaType.JSON, doubling + "'40':{}}}"), "1", null));
+    }
+
+    @Test
+    void protobufIsBoundedInDepthAndSize() {
+        assertRefused("nested", () -> parse(SchemaType.PROTOBUF, "message M {".repeat(101) + "}".repeat(101)));
+        ParsedSchema schema = parse(SchemaType.PROTOBUF, "syntax='proto3'; import 'google/protobuf/any.proto';"
+                + " message M { google.protobuf.Any a = 1; repeated M m = 2; int32 " + "n".repeat(10_000) + " = 3; }");
+        assertRefused("MB of JSON", () -> json(schema, "00" + "1200".repeat(2_000)));
+        Any any = Any.getDefaultInstance();
+        for (int i = 0; i < 300; i++) any = Any.pack(any);
+        String field = HexFormat.of().formatHex(BytesValue.of(any.toByteString()).toByteArray());
+        assertRefused("levels deep", () -> json(schema, "00" + field));
     }
 
     @Test

@@ -1,0 +1,16 @@
+package moldau.registry.format;
+
+/// How much JSON a record may become. Its own size says little of that, since names come from the schema.
+final class DecodingLimits {
+    private static final int DEPTH_MAX = 200;
+    private static final int CHARS_MAX = 16 << 20;
+
+    private DecodingLimits() {}
+
+    static void check(int depth, long chars) {
+        if (depth > DEPTH_MAX) throw new IllegalArgumentException("it is more than " + DEPTH_MAX + " levels deep");
+        if (chars > CHARS_MAX) {
+            throw new IllegalArgumentException("it is more than " + (CHARS_MAX >> 20) + " MB of JSON");
+        }
+    }
+}

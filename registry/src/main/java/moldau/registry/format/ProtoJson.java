@@ -1,0 +1,100 @@
+package moldau.registry.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import moldau.base.Printable;
+import moldau.registry.json.PlainJson;
+
+/// Protobuf's own mapping to JSON, less the cases in which its library would give another value without a word.
+final class ProtoJson {
+    private ProtoJson() {}
+
+    static Object read(Message message, JsonFormat.TypeRegistry types) throws IOException {
+        checkTypes(message);
+        var text = new BoundedJson();
+        // Without the fields that have their default, `value.count = 0` would find nothing.
+        JsonFormat.printer().usingTypeRegistry(types).preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence()
+                .omittingInsignificantWhitespace().appendTo(message, text);
+        return PlainJson.read(text.all.toString());
+    }
+
+    /// The library puts a field of another type aside, so that it would be shown with its default.
+    private static void checkTypes(Message message) {
+        for (int number : message.getUnknownFields().asMap().keySet()) {
+            FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
+            // In proto2 a later value of an enum is put aside too, and shown as missing.
+            if (field == null || field.legacyEnumFieldTreatedAsClosed()) continue;
+            throw new IllegalArgumentException(field.getFullName() + " is no " + ProtoNormalForm.type(field));
+        }
+        for (Object value : message.getAllFields().values()) {
+            for (Object each : value instanceof List<?> list ? list : List.of(value)) {
+                if (each instanceof Message below) checkTypes(below);
+            }
+        }
+    }
+
+    static Message write(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+        checkValues(type, value);
+        JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(value), message);
+        return message.build();
+    }
+
+    /// The library would write the 30th of February as a day in March.
+    private static void checkValues(Descriptor type, Object value) {
+        if (type.getFullName().equals("google.protobuf.Timestamp") && value instanceof String text) {
+            try {
+                OffsetDateTime.parse(text);
+            } catch (DateTimeException e) {
+                throw new IllegalArgumentException(Printable.of(text) + " is no time such as 2026-01-31T12:00:00Z", e);
+            }
+        }
+        if (!(value instanceof Map<?, ?> fields) || type.getFile().getPackage().equals("google.protobuf")) return;
+        for (FieldDescriptor field : type.getFields()) {
+            Object given = fields.get(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName());
+            FieldDescriptor held = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
+            if (given == null || held == null || held.getJavaType() != FieldDescriptor.JavaType.MESSAGE) continue;
+            Iterable<?> all = field.isMapField() && given instanceof Map<?, ?> map ? map.values()
+                    : given instanceof List<?> list ? list : List.of(given);
+            for (Object each : all) checkValues(held.getMessageType(), each);
+        }
+    }
+
+    /// A message of no bytes is printed with all its fields, and the library bounds the depth anew within each `Any`.
+    private static final class BoundedJson implements Appendable {
+        private final StringBuilder all = new StringBuilder();
+        private boolean isQuoted;
+        private boolean isEscaped;
+        private int depth;
+
+        @Override
+        public Appendable append(char next) {
+            if (isEscaped) isEscaped = false;
+            else if (next == '\\') isEscaped = true;
+            else if (next == '"') isQuoted = !isQuoted;
+            else if (!isQuoted) depth += next == '{' ? 1 : next == '}' ? -1 : 0;
+            DecodingLimits.check(depth, all.length());
+            all.append(next);
+            return this;
+        }
+
+        @Override
+        public Appendable append(CharSequence text) {
+            return append(text, 0, text.length());
+        }
+
+        @Override
+        public Appendable append(CharSequence text, int start, int end) {
+            for (int i = start; i < end; i++) append(text.charAt(i));
+            return this;
+        }
+    }
+}
