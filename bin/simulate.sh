@@ -26,7 +26,10 @@ simulate() {
   find_jdk
   find_trials
   shift
+  # What the classes cost counts in a large cluster, so they check no more there than in a real node.
+  local checks=all
+  [ "${1:-}" != scale ] || checks=cheap
   # shellcheck disable=SC2086
-  exec "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -Xmx2g -XX:+UseSerialGC -cp "$TRIALS" \
+  exec "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=$checks ${KAFKA_HEAP_OPTS:--Xmx2g} -XX:+UseSerialGC -cp "$TRIALS" \
     moldau.trials.command.Simulate "$@"
 }
