@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -20,7 +18,7 @@ import moldau.client.Unreachable;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// `kafka-configs.sh`, for topics, brokers, their loggers, groups and client metrics.
+/// `kafka-configs.sh`, for topics, brokers, their loggers, groups and client metrics; [QuotaConfigs] does the rest.
 final class KafkaConfigs {
     /// By the number in an answer.
     private static final List<String> SOURCES = List.of("UNKNOWN", "DYNAMIC_TOPIC_CONFIG", "DYNAMIC_BROKER_CONFIG",
@@ -30,10 +28,16 @@ final class KafkaConfigs {
     /// As Kafka's tool counts them up.
     private static final List<String> TYPES = List.of("broker-loggers", "topics", "clients",
             "users", "brokers", "ips", "client-metrics", "groups");
-    /// Options that name a type and one of it at once.
-    private static final Map<String, String> SHORTS = new TreeMap<>(Map.of("--topic", "topics", "--broker", "brokers",
-            "--broker-defaults", "brokers", "--broker-logger", "broker-loggers", "--group", "groups",
-            "--client-metrics", "client-metrics", "--user", "users"));
+    /// Options that name a type and one of it at once, in the order in which Kafka's tool takes them.
+    private static final Map<String, String> SHORTS = new LinkedHashMap<>();
+
+    static {
+        for (String each : List.of("topic", "client", "user", "broker", "broker-logger", "ip", "group")) {
+            SHORTS.put("--" + each, each + "s");
+        }
+        SHORTS.put("--client-metrics", "client-metrics");
+        for (String each : List.of("client", "user", "broker", "ip")) SHORTS.put("--" + each + "-defaults", each + "s");
+    }
 
     /// @param name of one, empty for the default of all
     private record Entity(byte type, String kind, String name) {
@@ -47,7 +51,7 @@ final class KafkaConfigs {
     private static Grammar grammar() {
         return Tool.grammar("kafka-configs.sh --describe|--alter --entity-type type --entity-name name")
                 .flag("--describe", "show").flag("--alter", "change").flag("--all", "also what is not set here")
-                .value("--entity-type", "type", "topics, brokers, broker-loggers, groups, client-metrics, users")
+                .value("--entity-type", "type", String.join(", ", TYPES))
                 .value("--entity-name", "name", "which one").flag("--entity-default", "the default of all")
                 .value("--topic", "name", "--entity-type topics --entity-name")
                 .value("--broker", "id", "--entity-type brokers --entity-name").flag("--broker-defaults",
@@ -55,7 +59,10 @@ final class KafkaConfigs {
                 .value("--broker-logger", "id", "--entity-type broker-loggers --entity-name")
                 .value("--group", "name", "--entity-type groups --entity-name")
                 .value("--client-metrics", "name", "--entity-type client-metrics --entity-name")
-                .value("--user", "name", "--entity-type users --entity-name")
+                .value("--user", "name", "--entity-type users --entity-name").flag("--user-defaults", "of all users")
+                .value("--client", "id", "--entity-type clients --entity-name")
+                .flag("--client-defaults", "of all clients")
+                .value("--ip", "address", "--entity-type ips --entity-name").flag("--ip-defaults", "of all addresses")
                 .value("--add-config", "k=v,k=[a,b]", "what to set").value("--add-config-file", "file", "what to set")
                 .value("--delete-config", "k,k", "what to unset")
                 .value("--bootstrap-controller", "host:port", "controllers, instead of brokers");
@@ -64,10 +71,14 @@ final class KafkaConfigs {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.readAny(terminal, grammar(), words);
         if (given == null) return Exit.OK;
-        String type = check(given);
+        List<String> types = check(given);
+        String type = types.getFirst();
+        List<QuotaConfigs.Part> parts = QuotaConfigs.TYPES.containsKey(type) ? parts(given, types) : null;
         try (ClusterClients cluster = Tool.openEither(terminal, given)) {
-            if (type.equals("users")) {
-                users(terminal.out(), given, cluster.admin());
+            if (parts != null) {
+                var quotas = new QuotaConfigs(cluster.admin(), terminal.out(), parts);
+                if (given.has("--alter")) quotas.alter(set(given), unset(given));
+                else quotas.describe();
                 return Exit.OK;
             }
             for (Entity each : entities(given, type, cluster)) {
@@ -79,7 +90,7 @@ final class KafkaConfigs {
             return Exit.OK;
         } catch (Refused | Unreachable e) {
             // What a user is given holds a password.
-            String said = type.equals("users") ? "--entity-type users" : String.join(" ", words);
+            String said = types.contains("users") ? "--entity-type users" : String.join(" ", words);
             terminal.err().println("Error while executing config command with args '" + said + "'");
             terminal.err().println(Tool.words(e));
             return Exit.FAILED;
@@ -88,8 +99,8 @@ final class KafkaConfigs {
 
     /// Which options go together.
     ///
-    /// @return the one type of entities that was named
-    private static String check(Arguments given) {
+    /// @return the one type of entities that was named, or users and clients
+    private static List<String> check(Arguments given) {
         if (given.has("--describe") == given.has("--alter")) {
             throw given.grammar().misused("Command must include exactly one action: --describe, --alter");
         }
@@ -115,17 +126,46 @@ final class KafkaConfigs {
                     + String.join(", ", TYPES) + " with a --bootstrap-server or --bootstrap-controller argument");
         }
         if (types.isEmpty()) throw given.grammar().misused("At least one entity type must be specified");
-        if (types.size() > 1) {
+        if (types.size() > 1 && !(types.size() == 2 && types.containsAll(List.of("users", "clients")))) {
             throw given.grammar().misused("Only 'users' and 'clients' entity types may be specified together");
         }
-        String type = types.getFirst();
-        if (given.has("--alter")) checkAlter(given, type);
-        return type;
+        if (given.has("--alter")) checkAlter(given, types.getFirst());
+        return types;
+    }
+
+    /// Names go with types by their order; types that are left over stand for all of theirs.
+    private static List<QuotaConfigs.Part> parts(Arguments given, List<String> types) {
+        var names = new ArrayList<String>();
+        var written = given.all("--entity-name").iterator();
+        for (String each : given.mentions()) {
+            if (each.equals("--entity-name")) names.add(written.next());
+            if (each.equals("--entity-default")) names.add(QuotaConfigs.DEFAULT);
+        }
+        List<String> shorts = SHORTS.keySet().stream().filter(given::has).toList();
+        if (!shorts.isEmpty() && (given.has("--entity-type") || !names.isEmpty())) {
+            throw given.grammar().misused(
+                    "--entity-{type,name,default} should not be used in conjunction with specific entity flags");
+        }
+        for (String each : shorts) names.add(each.endsWith("defaults") ? QuotaConfigs.DEFAULT : given.get(each, ""));
+        if (given.has("--alter") && names.size() != types.size()) {
+            throw given.grammar().misused("An entity name must be specified for every entity type");
+        }
+        if (names.size() > types.size()) throw given.grammar().misused("More entity names specified than entity types");
+        var parts = new ArrayList<QuotaConfigs.Part>();
+        for (int i = 0; i < types.size(); i++) {
+            parts.add(new QuotaConfigs.Part(types.get(i), i < names.size() ? names.get(i) : null));
+        }
+        return parts;
     }
 
     private static void checkAlter(Arguments given, String type) {
+        boolean hasDefault = type.equals("brokers") || QuotaConfigs.TYPES.containsKey(type);
         boolean hasName = given.has("--entity-name") || SHORTS.keySet().stream().anyMatch(given::has)
-                || given.has("--entity-default") && type.equals("brokers");
+                || given.has("--entity-default") && hasDefault;
+        if (!hasName && hasDefault) {
+            throw given.grammar().misused("An entity-name or default entity must be specified with --alter of users,"
+                    + " clients, brokers or ips");
+        }
         if (!hasName) throw given.grammar().misused("An entity name must be specified with --alter of " + type);
         if (given.has("--add-config") && given.has("--add-config-file")) {
             throw given.grammar().misused("Only one of --add-config or --add-config-file must be specified");
@@ -144,7 +184,7 @@ final class KafkaConfigs {
             case "broker-loggers" -> Admin.BROKER_LOGGER;
             case "groups" -> Admin.GROUP;
             case "client-metrics" -> Admin.CLIENT_METRICS;
-            default -> throw Failure.of(Exit.FAILED, "", "quotas and credentials of " + type + " are not built yet");
+            default -> throw new AssertionError(type + " have quotas, and no settings");
         };
         String name = given.has("--entity-default") || given.has("--broker-defaults")
                 ? "" : given.get("--entity-name", null);
@@ -215,13 +255,6 @@ final class KafkaConfigs {
             case Admin.CLIENT_METRICS -> source.equals("DYNAMIC_CLIENT_METRICS_CONFIG");
             default -> source.equals("DYNAMIC_BROKER_LOGGER_CONFIG");
         };
-    }
-
-    private static void users(PrintStream out, Arguments given, Admin admin) {
-        var users = new UserConfigs(admin.users(), out);
-        String name = given.has("--user") ? given.get("--user", "") : given.get("--entity-name", null);
-        if (given.has("--alter")) users.alter(name, set(given), unset(given));
-        else users.describe(name);
     }
 
     private static Map<String, String> set(Arguments given) {

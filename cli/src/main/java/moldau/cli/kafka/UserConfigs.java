@@ -39,12 +39,10 @@ final class UserConfigs {
         });
     }
 
+    /// Every key is that of a credential.
     void alter(String name, Map<String, String> set, List<String> unset) {
-        for (String each : unset) mechanism(each);
-        for (String each : set.keySet()) mechanism(each);
-        for (String each : unset) users.remove(name, mechanism(each));
-        set.forEach((key, text) -> set(name, mechanism(key), text));
-        out.println("Completed updating config for user " + name + ".");
+        for (String each : unset) users.remove(name, ScramMechanism.of(each));
+        set.forEach((key, text) -> set(name, ScramMechanism.of(key), text));
     }
 
     private void set(String name, ScramMechanism mechanism, String text) {
@@ -61,11 +59,8 @@ final class UserConfigs {
         users.set(name, mechanism, iterations, new Secret(matcher.group(2)));
     }
 
-    private static ScramMechanism mechanism(String key) {
-        ScramMechanism found = ScramMechanism.of(key);
-        if (found == null) throw refused("Quotas of users are not built yet: only SCRAM-SHA-256 and SCRAM-SHA-512 "
-                + "can be set, not " + key);
-        return found;
+    static boolean isCredential(String key) {
+        return ScramMechanism.of(key) != null;
     }
 
     private static Failure refused(String why) {

@@ -9,11 +9,13 @@ import moldau.cli.terminal.Durations;
 public final class Arguments {
     private final Grammar grammar;
     private final Map<String, List<String>> options;
+    private final List<String> mentions;
     private final List<String> rest;
 
-    Arguments(Grammar grammar, Map<String, List<String>> options, List<String> rest) {
+    Arguments(Grammar grammar, Map<String, List<String>> options, List<String> mentions, List<String> rest) {
         this.grammar = grammar;
         this.options = options;
+        this.mentions = mentions;
         this.rest = rest;
     }
 
@@ -24,6 +26,11 @@ public final class Arguments {
     /// The options that were given, in order of their first mention.
     public List<String> options() {
         return List.copyOf(options.keySet());
+    }
+
+    /// The same, each as often and where it stood.
+    public List<String> mentions() {
+        return List.copyOf(mentions);
     }
 
     /// The last value given for an option, or `otherwise`.

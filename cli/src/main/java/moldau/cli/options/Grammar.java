@@ -84,6 +84,7 @@ public final class Grammar {
     /// @throws Failure with [Exit#USAGE] if an option is unknown or has no value that fits, or a word is too many
     public Arguments read(List<String> words) {
         Map<String, List<String>> options = new LinkedHashMap<>();
+        List<String> mentions = new ArrayList<>();
         List<String> rest = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
@@ -95,17 +96,17 @@ public final class Grammar {
                 rest.add(word);
                 continue;
             }
-            i = option(words, i, options);
+            i = option(words, i, options, mentions);
         }
         if (voice == Voice.OURS && !rest.isEmpty() && !options.containsKey("--help")) {
             int most = UsageLine.wordsMax(usage, name -> has(name) && !byName.get(name).argument().isEmpty());
             if (rest.size() > most) throw misused("did not expect '" + rest.get(most) + "'");
         }
-        return new Arguments(this, options, rest);
+        return new Arguments(this, options, mentions, rest);
     }
 
     /// @return index of the last word that was eaten
-    private int option(List<String> words, int at, Map<String, List<String>> options) {
+    private int option(List<String> words, int at, Map<String, List<String>> options, List<String> mentions) {
         String word = words.get(at);
         int equals = word.indexOf('=');
         String name = word.startsWith("--") && equals > 0 ? word.substring(0, equals) : word;
@@ -138,6 +139,7 @@ public final class Grammar {
             }
         }
         options.computeIfAbsent(option.names().getLast(), _ -> new ArrayList<>()).add(chosen(option, name, value));
+        mentions.add(option.names().getLast());
         return last;
     }
 

@@ -30,7 +30,7 @@ class ToolLinesTest {
     /// All, or those that somebody who works on them names: `-Dmoldau.scenarios=acls`.
     private static final List<String> SCENARIOS = List.of(System.getProperty("moldau.scenarios",
             "topics,groups,members,consumers,configs,offsets,cluster,controllers,argparse,console,perf,perf-consumer,"
-            + "dirs,users,transactions,acls,shares").split(","));
+            + "dirs,users,quotas,transactions,acls,shares").split(","));
     private static final KeptAnswers KEPT = new KeptAnswers("kafka-tools-" + AppInfoParser.getVersion());
 
     private interface Tool {
