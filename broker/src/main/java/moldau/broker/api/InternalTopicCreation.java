@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import moldau.broker.connection.Request;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.partition.Shard;
 import moldau.state.streams.TopologyLayout;
@@ -33,16 +33,16 @@ final class InternalTopicCreation {
         this.controller = controller;
     }
 
-    /// @param may whether the member may create a topic
+    /// @param request of a member, whose rights count and whose quota pays
     /// @return sentences on what keeps topics from being made, each after a space; empty if nothing is known to
-    String create(List<TopicInfo> missing, Predicate<String> may, Shard shard) {
+    String create(List<TopicInfo> missing, Request request, Shard shard) {
         long nowMs = shard.clock().nowMs();
         attempts.values().removeIf(each -> each.retryAtMs + REMEMBER_MS < nowMs);
         var forbidden = new ArrayList<String>();
         var refused = new ArrayList<String>();
         var due = new ArrayList<CreateTopicsRequest.Topic>();
         for (TopicInfo each : missing) {
-            if (!may.test(each.name())) {
+            if (!request.creatable().test(each.name())) {
                 forbidden.add(each.name());
                 continue;
             }
@@ -53,7 +53,8 @@ final class InternalTopicCreation {
             due.add(topic(each));
         }
         if (!due.isEmpty()) {
-            controller.ask(CreateTopicsRequest.DEFAULT.withTopics(due).withTimeoutMs(TIMEOUT_MS), VERSION, shard.loop(),
+            var question = CreateTopicsRequest.DEFAULT.withTopics(due).withTimeoutMs(TIMEOUT_MS);
+            controller.ask(request.asker(), question, VERSION, shard.loop(),
                     answer -> ended((CreateTopicsResponse) answer, shard.clock().nowMs()));
         }
         return (forbidden.isEmpty() ? "" : " This user lacks the right to create " + TopologyLayout.some(forbidden)

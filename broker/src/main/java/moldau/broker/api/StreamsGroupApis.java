@@ -74,7 +74,7 @@ final class StreamsGroupApis {
     /// Has missing internal topics made, and tells the member what keeps them from that.
     private StreamsGroupHeartbeatResponse withTopics(Request request, StreamsAnswer answer) {
         if (answer.missing().isEmpty()) return answer.response();
-        String hindrance = creations[request.loop().index()].create(answer.missing(), request.creatable(),
+        String hindrance = creations[request.loop().index()].create(answer.missing(), request,
                 shards.on(request.loop()));
         return answer.response().withStatus(answer.response().status().stream()
                 .map(each -> GroupStatus.MISSING_INTERNAL_TOPICS.is(each)

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
@@ -48,13 +49,17 @@ class StreamsGroupRightsTest {
     }
 
     private static StreamsGroupHeartbeatResponse join(String group, String changelog, int replicas) {
+        return join(lab.admin(), group, changelog, replicas);
+    }
+
+    private static StreamsGroupHeartbeatResponse join(Admin member, String group, String changelog, int replicas) {
         var topology = new StreamsGroupHeartbeatRequest.Topology(0, List.of(Subtopology.DEFAULT.withSubtopologyId("0")
                 .withSourceTopics(List.of("in"))
                 .withStateChangelogTopics(List.of(new TopicInfo(changelog, 0, (short) replicas, List.of())))));
         var request = StreamsGroupHeartbeatRequest.DEFAULT.withGroupId(group).withMemberId("m").withTopology(topology)
                 .withRebalanceTimeoutMs(1_000).withActiveTasks(List.of()).withStandbyTasks(List.of())
                 .withWarmupTasks(List.of());
-        var links = lab.admin().links();
+        var links = member.links();
         while (true) {
             var answer = (StreamsGroupHeartbeatResponse) links.await(links.ask(links.coordinator(group), request));
             if (!Errors.retriable(answer.errorCode())) return answer;
@@ -83,6 +88,18 @@ class StreamsGroupRightsTest {
         acl("allow", "Create --topic made");
         Lab.until("made", () -> join("maker", "made", 0).status().isEmpty());
         assertEquals(2, lab.admin().partitions("made").size());
+    }
+
+    @Test
+    void internalTopicsCountForTheQuotaOfTheMember() throws InterruptedException {
+        assertEquals(List.of("Completed updating config for client thrifty."), StreamsProtocolTest.say(lab,
+                "kafka-configs @ --alter --client thrifty --add-config controller_mutation_rate=0.0001"));
+        try (var member = Admin.open(Map.of("bootstrap.servers", lab.address(), "client.id", "thrifty"))) {
+            Lab.until("made", () -> join(member, "early", "afforded", 0).status().isEmpty());
+            Lab.until("told", () -> join(member, "late", "dear", 0).status().toString()
+                    .contains("controller_mutation_rate"));
+        }
+        assertNull(lab.admin().topic("dear"));
     }
 
     @Test
