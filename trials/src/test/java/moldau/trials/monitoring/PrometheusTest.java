@@ -3,6 +3,7 @@ package moldau.trials.monitoring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,9 @@ class PrometheusTest {
     private static final Pattern NAME = Pattern.compile("(kafka|moldau|process|jvm)_\\w+");
     private static final String PARTITION = "{topic=\"clicks\",partition=\"0\"}";
     private static final String GROUP = "{consumergroup=\"readers\",topic=\"clicks\"}";
+    private static final Duration PATIENCE = Duration.ofSeconds(150);
+    private static final String AWAITED = "query?query=" + URLEncoder.encode(
+            "{__name__=~\"up|ALERTS|moldau_warning|kafka_consumergroup_lag_seconds\"}", StandardCharsets.UTF_8);
 
     @TempDir
     Path home;
@@ -50,7 +55,9 @@ class PrometheusTest {
         try (var node = new WatchedNode(home.resolve("data"))) {
             Process prometheus = start(node.address().getAuthority());
             try {
+                long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
                 while (!hasScraped()) {
+                    if (System.nanoTime() > deadlineNanos) fail("Of all it waits for, Prometheus has " + get(AWAITED));
                     assertTrue(prometheus.isAlive(), Files.readString(home.resolve("said.txt")));
                     Thread.sleep(250);
                 }

@@ -23,10 +23,12 @@ final class WatchedNode implements AutoCloseable {
     private final Consumer member;
 
     WatchedNode(Path data) throws IOException {
+        // The node reads it once, at its first look, which may come before the start has returned.
+        Files.createDirectories(data);
+        Files.writeString(data.resolve("moldau.warnings"), "group-falls-behind -1 0 readers Behind\n");
         server = Server.startDevelopment(Map.of("log.dirs", data.toString(), "offsets.topic.num.partitions", "1",
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next(),
                 "moldau.http.listeners", "http://127.0.0.1:0"));
-        Files.writeString(data.resolve("moldau.warnings"), "group-falls-behind -1 0 readers Behind\n");
         var connection = Map.of("bootstrap.servers", server.bootstrapServers());
         try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
             admin.createTopic(new Admin.NewTopic("clicks", 1, (short) 1, Map.of()), false);
