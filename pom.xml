@@ -18,27 +18,29 @@
   </licenses>
 
   <modules>
-    <module>schema</module>
-    <module>base</module>
-    <module>wire</module>
-    <module>log</module>
-    <module>s3</module>
-    <module>replication</module>
-    <module>state</module>
-    <module>broker</module>
-    <module>client</module>
-    <module>streams</module>
-    <module>streams-test</module>
-    <module>registry</module>
-    <module>console</module>
-    <module>server</module>
-    <module>test</module>
-    <module>demo</module>
-    <module>cli</module>
-    <module>trials</module>
-    <module>swap</module>
-    <module>kafka-tests</module>
-    <module><!-- It has no code. -->bom</module>
+    <module>core/codegen</module>
+    <module>core/base</module>
+    <module>core/wire</module>
+    <module>node/log</module>
+    <module>node/s3</module>
+    <module>node/replication</module>
+    <module>node/state</module>
+    <module>node/broker</module>
+    <module>libraries/client</module>
+    <module>libraries/streams</module>
+    <module>libraries/streams-test</module>
+    <module>node/registry</module>
+    <module>node/console</module>
+    <module>node/server</module>
+    <module>libraries/embedded</module>
+    <module>tools/demo</module>
+    <module>tools/cli</module>
+    <module>tests/simulator</module>
+    <module>tests/system</module>
+    <module>libraries/kafka-jars</module>
+    <module>node/plugins</module>
+    <module>tests/apache</module>
+    <module>libraries/bom</module>
   </modules>
 
   <properties>
@@ -334,7 +336,7 @@
       <build><defaultGoal>verify</defaultGoal></build>
     </profile>
     <profile>
-      <!-- mvn -Ptorture -pl trials -am test [-Dtorture.rounds=100] [-Dtorture.seed=7]: CONTRIBUTING.md -->
+      <!-- mvn -Ptorture -pl tests/system -am test [-Dtorture.rounds=100] [-Dtorture.seed=7]: CONTRIBUTING.md -->
       <id>torture</id>
       <properties>
         <test>TortureTest,ReplacementTest,MixedQuorumTest</test>
@@ -345,7 +347,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pbank -pl trials -am test [-Dbank.kills=20] [-Dbank.seed=7] -->
+      <!-- mvn -Pbank -pl tests/system -am test [-Dbank.kills=20] [-Dbank.seed=7] -->
       <id>bank</id>
       <properties>
         <test>BankTest</test>
@@ -356,7 +358,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pfailover -pl trials -am test [-Dfailover.rounds=10] [-Dfailover.make=APACHE]: docs/testing.md -->
+      <!-- mvn -Pfailover -pl tests/system -am test [-Dfailover.rounds=10] [-Dfailover.make=APACHE]: docs/testing.md -->
       <id>failover</id>
       <properties>
         <test>FailoverTimes</test>
@@ -367,7 +369,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pnightly -pl trials -am test [-Dsimulation.seeds=20000] [-Dsimulation.from=1000000]: docs/testing.md -->
+      <!-- mvn -Pnightly -pl tests/simulator,tests/system -am test [-Dsimulation.seeds=20000] [-Dsimulation.from=1000000]: docs/testing.md -->
       <id>nightly</id>
       <properties>
         <test>SwarmTest,MutantsTest,SimulationTest,Mixed*Test,ReplacementTest,TortureTest</test>
@@ -381,7 +383,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pfuzz test-compile [-pl log -am] [-Dfuzz.decoder=epochs] [-Dfuzz.seconds=60]: CONTRIBUTING.md -->
+      <!-- mvn -Pfuzz test-compile [-pl node/log -am] [-Dfuzz.decoder=epochs] [-Dfuzz.seconds=60]: CONTRIBUTING.md -->
       <id>fuzz</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>

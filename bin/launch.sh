@@ -42,12 +42,12 @@ find_lib() {
   # A build that knows what it does, such as the tests', says where its jars are.
   if [ -n "${MOLDAU_LIB:-}" ]; then LIB=$MOLDAU_LIB; return; fi
   if [ -d "$MOLDAU_HOME/lib" ]; then LIB=$MOLDAU_HOME/lib; return; fi
-  LIB=$MOLDAU_HOME/cli/target/dist/lib
+  LIB=$MOLDAU_HOME/tools/cli/target/dist/lib
   [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ] || build
 }
 
 newer_source() {
-  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{schema,base,wire,log,s3,replication,state,broker,client,streams,registry,console,server,demo,cli,swap/{renamer,kafka-clients,plugins}}/{pom.xml,src/main} \
+  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{core/*,node/*,tools/*,libraries/{client,streams,kafka-jars/{renamer,kafka-clients}}}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 
@@ -68,7 +68,7 @@ build() {
     else say "moldau: building this clone with Maven, once: a minute or two, and what it has to fetch"; fi
     touch "$LIB/.began"
     JAVA_HOME=$JDK PATH=$JDK/bin:$PATH MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
-      mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl cli,swap/plugins -am package 2>&1 9>&- | progress 9>&-
+      mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl tools/cli,node/plugins -am package 2>&1 9>&- | progress 9>&-
     [ "${PIPESTATUS[0]}" = 0 ] || exit 1
     mv "$LIB/.began" "$LIB/.built"
     rm -f "$LIB"/*.aot

@@ -14,12 +14,10 @@
       <directory>..</directory>
       <outputDirectory/>
       <includes><include>moldau</include><include>bin/*.sh</include></includes>
-      <!-- Both need the sources. -->
-      <excludes><exclude>bin/simulate.sh</exclude><exclude>bin/mutants.sh</exclude></excludes>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>../cli/target/dist/lib</directory>
+      <directory>../tools/cli/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <includes><include>**/*.jar</include></includes>
       <fileMode>0644</fileMode>

@@ -3,10 +3,10 @@
 repository() {
   local repository=$OUT/repository pom artifact folder jar file
   rm -rf "$repository"
-  for pom in pom.xml */pom.xml swap/*/pom.xml; do
+  for pom in pom.xml {core,node,libraries,libraries/kafka-jars}/*/pom.xml; do
     artifact=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>:\1:p' "$pom")
     # Programs and their parts, and what serves our own build and tests.
-    case $artifact in *-cli | *-s3 | *-plugins | *-demo | *-dist | *-schema | *-renamer | *-trials | *-kafka-tests) continue ;; esac
+    case $artifact in *-s3 | *-plugins | *-schema | *-renamer | *-trials) continue ;; esac
     folder=$repository/dev/moldau/$artifact/$VERSION
     mkdir -p "$folder"
     cp "$pom" "$folder/$artifact-$VERSION.pom"

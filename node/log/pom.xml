@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.moldau</groupId>
+    <artifactId>moldau</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>moldau-log</artifactId>
+  <name>moldau-log</name>
+  <description>One append-only log on disk: write, find, read, cut, clean, recover.</description>
+
+  <properties>
+    <fuzz.class>moldau.log.Fuzzing</fuzz.class>
+    <fuzz.skip>false</fuzz.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

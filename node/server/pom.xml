@@ -1,0 +1,42 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.moldau</groupId>
+    <artifactId>moldau</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>moldau-server</artifactId>
+  <name>moldau-server</name>
+  <description>A node as people run it: with its console, /metrics, /health and JMX.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-state</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Version reads the manifest. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

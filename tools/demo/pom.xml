@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.moldau</groupId>
+    <artifactId>moldau</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>moldau-demo</artifactId>
+  <name>moldau-demo</name>
+  <description>A site whose visitors are counted live: a Streams program, its visitors and its page.</description>
+
+  <properties>
+    <!-- It is no library. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
