@@ -48,7 +48,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
 
-    <!-- What we stand on: docs/decisions names each choice. -->
+    <!-- What we stand on: docs/internals/decisions names each choice. -->
     <zstd.version>1.5.7-28</zstd.version>
     <lz4.version>1.13.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
@@ -271,7 +271,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pdist package -DskipTests: docs/install.md -->
+      <!-- mvn -Pdist package -DskipTests: docs/get-started/install.md -->
       <id>dist</id>
       <modules><module>dist</module></modules>
       <build>
@@ -326,7 +326,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pkafka-tests [-Dkafka.tests=TopologyTest]: docs/testing.md -->
+      <!-- mvn -Pkafka-tests [-Dkafka.tests=TopologyTest]: docs/internals/testing.md -->
       <id>kafka-tests</id>
       <properties>
         <test>ApacheSuiteTest</test>
@@ -358,7 +358,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pfailover -pl tests/system -am test [-Dfailover.rounds=10] [-Dfailover.make=APACHE]: docs/testing.md -->
+      <!-- mvn -Pfailover -pl tests/system -am test [-Dfailover.rounds=10] [-Dfailover.make=APACHE]:
+           docs/internals/testing.md -->
       <id>failover</id>
       <properties>
         <test>FailoverTimes</test>
@@ -369,7 +370,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pnightly -pl tests/simulator,tests/system -am test [-Dsimulation.seeds=20000] [-Dsimulation.from=1000000]: docs/testing.md -->
+      <!-- mvn -Pnightly -pl tests/simulator,tests/system -am test [-Dsimulation.seeds=20000] [-Dsimulation.from=1000000]:
+           docs/internals/testing.md -->
       <id>nightly</id>
       <properties>
         <test>SwarmTest,MutantsTest,SimulationTest,Mixed*Test,ReplacementTest,TortureTest</test>

@@ -120,7 +120,7 @@ train() {
 
 # MaxInlineLevel: with the default of 15 the compiler makes of one connection's turn a method of 9 KB of
 # bytecode and 70 KB of code, at a second or two each; with 4 it needs half the time and what it makes is no
-# slower (docs/profiles.md).
+# slower (docs/internals/profiles.md).
 JAVA_FLAGS='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea:moldau... -XX:+UseCompactObjectHeaders -XX:MaxInlineLevel=4'
 
 # Without a locale (cron, services, containers) Java would take what is not ASCII in arguments and file

@@ -1,4 +1,4 @@
-# Made from AlertRules in trials; docs/monitoring.md says how.
+# Made from AlertRules in trials; CONTRIBUTING.md says how.
 groups:
   - name: moldau
     rules:

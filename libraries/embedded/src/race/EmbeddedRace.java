@@ -17,7 +17,8 @@ import org.apache.kafka.common.test.TestKitNodes;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
-/// Times one small test, again and again, with an embedded broker of one make: docs/node-in-a-test.md has the command.
+/// Times one small test, again and again, with an embedded broker of one make.
+/// docs/reference/benchmarks.md has the command.
 /// A process measures one make, so that its first start is a cold one.
 void main(String[] words) throws Exception {
     Callable<Running> make = switch (words.length == 0 ? "" : words[0]) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// The picture in docs/architecture.md, held by a machine: arrows between modules point down only, packages make no
-/// circles, and only `moldau.base.os` touches clocks, threads, files and sockets.
+/// The picture in docs/internals/architecture.md, held by a machine: arrows between modules point down only,
+/// packages make no circles, and only `moldau.base.os` touches clocks, threads, files and sockets.
 class ArchitectureTest {
     private static final JavaClasses MOLDAU = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -68,7 +68,7 @@ class ArchitectureTest {
         return noClasses().that().resideInAPackage("moldau." + module + "..")
                 .should().dependOnClassesThat().resideInAnyPackage(forbidden)
                 .allowEmptyShould(true)
-                .because("arrows in docs/architecture.md point down only");
+                .because("arrows in docs/internals/architecture.md point down only");
     }
 
     @TestFactory

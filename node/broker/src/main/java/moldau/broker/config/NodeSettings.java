@@ -56,7 +56,7 @@ public record NodeSettings(
     /// Reads a node's settings as they stand in `server.properties`.
     ///
     /// Where Kafka would listen on all interfaces for want of a `listeners` line, we listen on
-    /// loopback only; see docs/differences.md.
+    /// loopback only; see docs/reference/differences.md.
     public static Read read(Map<String, String> given) {
         Map<String, String> texts = new TreeMap<>(given);
         List<String> complaints = new ArrayList<>();

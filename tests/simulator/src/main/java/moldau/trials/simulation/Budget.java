@@ -9,7 +9,7 @@ import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
 
-/// What may be done to a cluster so that every loss is a bug: the contract of docs/invariants.md as
+/// What may be done to a cluster so that every loss is a bug: the contract of docs/internals/invariants.md as
 /// a rule. With fsync everything is allowed, everywhere and at any time. Without it
 ///
 /// - processes may end at any time, as long as no machine has lost its page cache;

@@ -2,7 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.List;
 
-/// What can happen to a cluster, by the numbers of docs/invariants.md. A seed switches a third of
+/// What can happen to a cluster, by the numbers of docs/internals/invariants.md. A seed switches a third of
 /// them off: rates that are always the same hide bugs.
 public enum FaultKind {
     /// A process ends at once; what it wrote stays in the page cache.

@@ -2,7 +2,7 @@ package moldau.trials.simulation;
 
 /// A broken promise.
 ///
-/// @param invariant its number in docs/invariants.md; `code` where the code noticed by itself,
+/// @param invariant its number in docs/internals/invariants.md; `code` where the code noticed by itself,
 ///     `client` where a client was told what it cannot live with
 /// @param what was expected and what was found
 /// @param atMs of virtual time

@@ -10,7 +10,7 @@
 ///                        └─ Verdict    the first broken promise; nothing after it counts
 /// ```
 ///
-/// What is promised is in docs/invariants.md, numbered I1 and on; a broken one is named by its
+/// What is promised is in docs/internals/invariants.md, numbered I1 and on; a broken one is named by its
 /// number. Read [moldau.trials.simulation.Simulation], then [moldau.trials.simulation.Canon] and
 /// [moldau.trials.simulation.Ledger], which are the promises, then
 /// [moldau.trials.simulation.FaultKind], which is what they must survive.

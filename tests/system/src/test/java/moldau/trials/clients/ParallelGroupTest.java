@@ -235,7 +235,8 @@ class ParallelGroupTest {
     @Test
     void theManualShowsTheExampleThatIsInTheFolder() throws Exception {
         String program = Files.readString(Path.of("../../examples/ParallelOrders.java"));
-        assertTrue(Files.readString(Path.of("../../docs/parallel.md")).contains("```java\n" + program + "```\n"));
+        assertTrue(Files.readString(Path.of("../../docs/develop/parallel-consumer.md"))
+                .contains("```java\n" + program + "```\n"));
     }
 
     /// Prints each record that it has done. In its first life key 0 fails, which holds the committed offset at 0.

@@ -507,7 +507,8 @@ class ControllerDifferentialTest {
         // Settings.
 
         /// Not unclean elections: ours come at once where they are switched on. Nor a minimum under which too few
-        /// are in sync somewhere: ours does not forget who is eligible there (docs/differences-in-a-cluster.md).
+        /// are in sync somewhere: ours does not forget who is eligible there
+        /// (docs/internals/differences-in-a-cluster.md).
         private void configure() {
             boolean ofTopic = random.nextBoolean();
             TopicImage topic = anyTopic();

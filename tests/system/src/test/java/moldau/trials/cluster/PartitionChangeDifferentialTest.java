@@ -138,7 +138,7 @@ class PartitionChangeDifferentialTest {
             }
         }
 
-        /// Where ours is another decision (docs/differences-in-a-cluster.md).
+        /// Where ours is another decision (docs/internals/differences-in-a-cluster.md).
         boolean isLeftOut() {
             // The last one in sync was away already, and goes: ours is remembered.
             boolean lastGoes = elr && leader < 0 && isr.size() == 1 && wantedIsr.isEmpty();

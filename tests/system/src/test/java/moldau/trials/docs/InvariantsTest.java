@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Whoever meets `(I14)` or `behaviour 225` in a comment finds it in docs/invariants.md.
+/// Whoever meets `(I14)` or `behaviour 225` in a comment finds it in docs/internals/invariants.md.
 class InvariantsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     /// In comments only: elsewhere the same letters name other things.
@@ -65,7 +65,7 @@ class InvariantsTest {
         for (Path file : sources()) {
             classes.add(file.getFileName().toString().replace(".java", ""));
         }
-        String page = Files.readString(ROOT.resolve("docs/invariants.md"));
+        String page = Files.readString(ROOT.resolve("docs/internals/invariants.md"));
 
         List<String> missing = Pattern.compile("`([A-Z][A-Za-z]+)(?:\\.[a-zA-Z]+)?`").matcher(page)
                 .results().map(named -> named.group(1)).filter(name -> !classes.contains(name))
@@ -75,7 +75,7 @@ class InvariantsTest {
     }
 
     private static List<String> firstColumn() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/invariants.md"));
+        String page = Files.readString(ROOT.resolve("docs/internals/invariants.md"));
         return ROW.matcher(page).results().map(row -> row.group(1)).toList();
     }
 

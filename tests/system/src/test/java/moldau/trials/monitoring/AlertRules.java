@@ -55,7 +55,7 @@ final class AlertRules {
     }
 
     static String yaml() {
-        var text = new StringBuilder("# Made from AlertRules in trials; docs/monitoring.md says how.\n"
+        var text = new StringBuilder("# Made from AlertRules in trials; CONTRIBUTING.md says how.\n"
                 + "groups:\n  - name: moldau\n    rules:\n");
         for (Alert each : ALL) {
             text.append("""

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dmonitoring.write=true` they are written anew.
 class MonitoringFilesTest {
     static final Path FILES = Path.of("../../docs/monitoring");
-    private static final Path MANUAL = Path.of("../../docs/monitoring.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/metrics.md");
     private static final boolean WRITES = Boolean.getBoolean("monitoring.write");
     private static final String REMEDY = "out of date: .ci/test system MonitoringFilesTest -Dmonitoring.write=true";
 

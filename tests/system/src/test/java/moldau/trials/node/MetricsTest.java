@@ -181,7 +181,7 @@ class MetricsTest {
 
     @Test
     void theManualListsEachMetricThatIsTold() throws Exception {
-        String manual = Files.readString(Path.of("../../docs/monitoring.md"));
+        String manual = Files.readString(Path.of("../../docs/reference/metrics.md"));
 
         Stream<String> told = Scrape.of(pages).text().lines().filter(line -> line.startsWith("# TYPE "))
                 .map(line -> line.split(" ")[2])

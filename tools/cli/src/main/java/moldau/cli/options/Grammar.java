@@ -13,7 +13,7 @@ import moldau.cli.terminal.Spelling;
 /// A command of ours takes only what its help shows: so many words as the usage has, and of a [#choice] only the values
 /// that are listed. Kafka's tools are as lenient as Kafka's are.
 ///
-/// Kept this small because it runs before everything else: see docs/decisions/0005.
+/// Kept this small because it runs before everything else: see docs/internals/decisions/0005.
 public final class Grammar {
     /// @param argument what the value is called in the usage; empty for a flag
     /// @param isOptional the value may be left off
