@@ -47,7 +47,6 @@ final class ShortPolls implements Apis {
         int waitMs = Math.clamp(ageNanos / 1_000_000 / AGE_PER_WAIT, WAIT_MS_MIN, Integer.MAX_VALUE);
         var in = new WireReader(request.body().duplicate());
         var question = request.api().readRequest(in, request.version());
-        in.expectEnd();
         return switch (question) {
             case FetchRequest it when it.minBytes() <= 1 && it.maxWaitMs() > waitMs && !FaultyApis.isOfReplica(it) ->
                     with(request, it.withMaxWaitMs(waitMs));

@@ -20,8 +20,8 @@ import moldau.wire.message.ResponseHeader;
 /// ```
 ///
 /// The answering end is not trusted (security T10): an answer nobody asked for, one to another
-/// request, one with bytes left over, is [Malformed], and the connection is to be closed. One
-/// thread.
+/// request, one that is cut short, is [Malformed], and the connection is to be closed. Bytes behind an answer's last
+/// field are ignored, as Apache Kafka's client ignores them. One thread.
 public final class Correspondence {
     private final String clientId;
     private final WireReader reader = new WireReader();
@@ -100,7 +100,6 @@ public final class Correspondence {
             version = 0;
         }
         Response response = api.readResponse(reader, version);
-        reader.expectEnd();
         first = (first + 1) % apis.length;
         count--;
         return new Answer(id, api, version, response);

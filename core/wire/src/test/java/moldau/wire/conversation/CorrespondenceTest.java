@@ -106,16 +106,16 @@ class CorrespondenceTest {
     }
 
     @Test
-    void bytesLeftOverOrMissingAreMalformed() {
+    void missingBytesAreMalformedAndBytesLeftOverAreIgnored() {
         ByteBuffer whole = answer(Api.HEARTBEAT, 4, 0, HeartbeatResponse.DEFAULT);
         ask(Api.HEARTBEAT, 4);
-        for (int size = 0; size <= whole.limit() + 1; size++) {
-            ByteBuffer other = ByteBuffer.allocate(size);
-            other.put(0, whole, 0, Math.min(size, whole.limit()));
-            if (size != whole.limit()) {
-                assertThrows(Malformed.class, () -> correspondence.answer(other), "size " + size);
-            }
+        for (int size = 0; size < whole.limit(); size++) {
+            ByteBuffer other = whole.slice(0, size);
+            assertThrows(Malformed.class, () -> correspondence.answer(other), "size " + size);
         }
         assertEquals(1, correspondence.unanswered());
+
+        ByteBuffer padded = ByteBuffer.allocate(whole.limit() + 3).put(0, whole, 0, whole.limit());
+        assertEquals(HeartbeatResponse.DEFAULT, correspondence.answer(padded).response());
     }
 }

@@ -3,8 +3,8 @@ package moldau.broker.api;
 import moldau.broker.connection.Request;
 import moldau.wire.WireReader;
 
-/// Reads a request's body to its end: what is left over is an error that closes the connection
-/// (behaviour 16).
+/// Reads a request's body. Bytes behind its last field are ignored, as Apache Kafka ignores them: librdkafka sends
+/// three with each request for all topics.
 final class Bodies {
     private Bodies() {}
 
@@ -14,9 +14,6 @@ final class Bodies {
     }
 
     static <T> T read(Request request, Reader<T> reader) {
-        var in = new WireReader(request.body());
-        T body = reader.read(in, request.version());
-        in.expectEnd();
-        return body;
+        return reader.read(new WireReader(request.body()), request.version());
     }
 }

@@ -76,10 +76,7 @@ final class Guarded implements Handler {
 
     /// The body stays as it was for the handler.
     private moldau.wire.message.Request read(Request request) {
-        var in = new WireReader(request.body().duplicate());
-        var question = api.readRequest(in, request.version());
-        in.expectEnd();
-        return question;
+        return api.readRequest(new WireReader(request.body().duplicate()), request.version());
     }
 
     private static ByteBuffer bytes(moldau.wire.message.Request question, int version) {

@@ -49,8 +49,6 @@ public final class Envelopes {
         var in = new WireReader(responseData);
         int id = ResponseHeader.read(in, api.responseHeaderVersion(version)).correlationId();
         if (id != CORRELATION) throw new Malformed("an envelope with the answer to another question");
-        Response response = api.readResponse(in, version);
-        in.expectEnd();
-        return response;
+        return api.readResponse(in, version);
     }
 }

@@ -55,9 +55,7 @@ public final class Fetch {
 
     /// Called on the connection's loop; the request's body is borrowed for the call.
     public void handle(Request request, Responder responder) {
-        var in = new WireReader(request.body());
-        FetchRequest body = FetchRequest.read(in, request.version());
-        in.expectEnd();
+        FetchRequest body = FetchRequest.read(new WireReader(request.body()), request.version());
         Shard home = shards.on(request.loop());
         boolean byId = request.version() >= TOPIC_IDS;
         int follower = follower(body);

@@ -69,11 +69,9 @@ final class SaslLogin implements ListenerAuthentication.Login {
         var body = new WireReader(request.body());
         if (request.api() == Api.SASL_HANDSHAKE && exchange == null) {
             SaslHandshakeRequest asked = SaslHandshakeRequest.read(body, request.version());
-            body.expectEnd();
             choose(asked, request, responder);
         } else if (request.api() == Api.SASL_AUTHENTICATE && exchange != null) {
             SaslAuthenticateRequest asked = SaslAuthenticateRequest.read(body, request.version());
-            body.expectEnd();
             prove(asked, responder);
         } else if (request.api() == Api.API_VERSIONS) {
             client.turnAway(responder,

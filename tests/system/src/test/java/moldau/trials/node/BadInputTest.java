@@ -212,10 +212,16 @@ class BadInputTest {
     }
 
     @Test
-    void bytesLeftOverCloseTheConnection() throws IOException {
-        byte[] heartbeatless = ByteBuffer.allocate(100).putInt(96).putShort(Api.LIST_GROUPS.key()).putShort((short) 0)
-                .putInt(1).putShort((short) -1).array();
-        assertTrue(isClosedAfter(heartbeatless));
+    void bytesBehindARequestAreIgnored() throws IOException {
+        // This is how librdkafka 2.14 asks for all topics: the header's tags, a body of four zeros, and three more.
+        byte[] header = frame(Api.METADATA.key(), 13);
+        ByteBuffer padded = ByteBuffer.allocate(header.length + 1 + 4 + 3).put(header);
+        try (var wire = new Wire()) {
+            wire.send(padded.putInt(0, padded.capacity() - 4).array());
+            var in = new WireReader(wire.receive());
+            ResponseHeader.read(in, 1);
+            assertTrue(MetadataResponse.read(in, 13).topics().stream().anyMatch(topic -> topic.name().equals("t")));
+        }
     }
 
     @Test
