@@ -3,10 +3,14 @@ package moldau.base.os;
 import moldau.base.Loop;
 
 /// Hears of what nobody should catch: a failed assertion or an impossible state in a task on a loop.
-/// The node decides what to take offline, or halts.
+/// The node decides what to take offline, or halts. A library never halts: see [LibraryWorld].
 @FunctionalInterface
 public interface Bugs {
     void found(Loop where, Throwable what);
+
+    /// The thread of `loop` runs no more tasks. It is called on that thread.
+    default void loopEnded(Loop loop) {
+    }
 
     /// Prints it and halts the process: state that was shared may be wrong.
     static Bugs halting() {

@@ -66,7 +66,6 @@ final class OsLoop implements Loop {
         private LoopThread(OsLoop loop, String name) {
             super(null, loop::run, name, 0, false);
             this.loop = loop;
-            setDaemon(false);
         }
     }
 
@@ -83,6 +82,7 @@ final class OsLoop implements Loop {
             throw new UncheckedIOException("no selector for a loop", e);
         }
         this.thread = new LoopThread(this, name);
+        thread.setDaemon(options.isDaemon());
     }
 
     void start() {
@@ -186,7 +186,17 @@ final class OsLoop implements Loop {
         } catch (Throwable e) {
             bug(e);
         } finally {
+            end();
+        }
+    }
+
+    private void end() {
+        try {
             closeAll();
+        } catch (Throwable e) {
+            bug(e);
+        } finally {
+            bugs.loopEnded(this);
         }
     }
 
@@ -318,8 +328,10 @@ final class OsLoop implements Loop {
         if (interrupted) Thread.currentThread().interrupt();
     }
 
-    private void closeAll() {
+    /// On the loop's thread. It can be repeated if it has failed.
+    void closeAll() {
         stopping = true;
+        if (!selector.isOpen()) return;
         for (SelectionKey key : selector.keys()) {
             if (key.attachment() instanceof Ready ready) ready.abandon();
             try {

@@ -72,15 +72,23 @@ final class OsWork implements Work {
     private void serve() {
         Item item = null;
         while ((item = next(item)) != null) {
-            RuntimeException failure = null;
             try {
-                item.job.run();
-            } catch (RuntimeException e) {
-                failure = e;
-            } catch (Error e) {
-                failure = new IllegalStateException("a job failed", e);
+                answer(item, failureOf(item.job));
+            } catch (OutOfMemoryError full) {
+                // The loop would wait for this answer for ever.
+                if (item.answerOn instanceof OsLoop loop) loop.bug(full);
             }
-            answer(item, failure);
+        }
+    }
+
+    private static RuntimeException failureOf(Job job) {
+        try {
+            job.run();
+            return null;
+        } catch (RuntimeException e) {
+            return e;
+        } catch (Error e) {
+            return new IllegalStateException("a job failed", e);
         }
     }
 

@@ -40,8 +40,9 @@ public class OsWorld implements World, AutoCloseable {
     /// @param bufferBytesMax pooled buffers out at once, all loops together
     /// @param keptBytesMax free buffers each loop keeps
     /// @param bugs hears of what nobody should catch
+    /// @param isDaemon whether the process may end while the loops run
     public record Options(String name, int loops, int workers, int mailboxTasksMax,
-            long bufferBytesMax, long keptBytesMax, Bugs bugs) {
+            long bufferBytesMax, long keptBytesMax, Bugs bugs, boolean isDaemon) {
         private static final long MIB = 1024 * 1024;
 
         public Options {
@@ -50,31 +51,41 @@ public class OsWorld implements World, AutoCloseable {
             assert mailboxTasksMax > 0 : mailboxTasksMax;
         }
 
-        /// For this machine: a loop for two cores, at most 8.
+        /// For a process of our own, which a bug halts.
         public static Options standard() {
+            return ofMachine(Bugs.halting(), false);
+        }
+
+        /// For a world inside somebody else's program, which it neither ends nor keeps alive.
+        public static Options embedded(Bugs bugs) {
+            return ofMachine(bugs, true);
+        }
+
+        /// For this machine: a loop for two cores, at most 8.
+        private static Options ofMachine(Bugs bugs, boolean isDaemon) {
             int cores = Runtime.getRuntime().availableProcessors();
             int loops = Math.max(1, Math.min(cores / 2, 8));
-            return new Options("moldau", loops, 8, 16 * 1024, 256 * MIB, 32 * MIB, Bugs.halting());
+            return new Options("moldau", loops, 8, 16 * 1024, 256 * MIB, 32 * MIB, bugs, isDaemon);
         }
 
         public Options withName(String name) {
             return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs);
+                    bugs, isDaemon);
         }
 
         public Options withLoops(int loops) {
             return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs);
+                    bugs, isDaemon);
         }
 
         public Options withWorkers(int workers) {
             return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs);
+                    bugs, isDaemon);
         }
 
         public Options withBugs(Bugs bugs) {
             return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs);
+                    bugs, isDaemon);
         }
     }
 

@@ -1,11 +1,9 @@
 package moldau.broker.config;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.SecuritySettings;
-import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 
 /// Settings that are taken, because files of Apache Kafka have them, and change nothing here.
@@ -29,8 +27,8 @@ public final class WithoutEffect {
     private static final String NO_WARM_UP = "streams groups give out no warm-up tasks";
     private static final String ANY_KEYS = "a keystore may be exchanged for one of any other name";
 
-    /// Reasons by key, or by its beginning.
-    private static final Map<String, String> WHY = Map.ofEntries(
+    /// The settings of [BrokerSettings] that have no effect.
+    public static final IgnoredSettings BROKER = new IgnoredSettings(Map.ofEntries(
             Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE.key(),
                     "logs are read in steps of fixed size"),
             Map.entry(TransactionSettings.TRANSACTION_TWO_PHASE_COMMIT_ENABLE.key(),
@@ -114,39 +112,18 @@ public final class WithoutEffect {
             Map.entry(BrokerSettings.EARLY_START_LISTENERS.key(),
                     "controllers' listeners open first, the others once the node is ready"),
             Map.entry("socket.connection.setup.timeout.",
-                    "a connection is given up with the request that waits for it"));
+                    "a connection is given up with the request that waits for it")));
 
     private WithoutEffect() {}
 
-    /// Why a setting changes nothing; empty if it does change something.
+    /// Why a broker setting has no effect; empty if it has one.
     public static String why(String key) {
-        for (int end = key.length(); end > 0; end = key.lastIndexOf('.', end - 2) + 1) {
-            String why = WHY.get(key.substring(0, end));
-            if (why != null) return why;
-        }
-        return "";
+        return BROKER.why(key);
     }
 
-    /// A sentence for each reason, with the settings given that it concerns. Those that say what
-    /// holds anyway ask for nothing.
+    /// The values that a development node gives itself are not the operator's, and are left out.
     static List<String> warnings(Settings settings) {
-        var keys = new LinkedHashMap<String, List<String>>();
-        for (String key : settings.given().keySet()) {
-            String why = settings.table().has(key) ? why(key) : "";
-            if (!why.isEmpty() && asksForSomething(settings, settings.table().get(key))) {
-                keys.computeIfAbsent(why, _ -> new ArrayList<>()).add(key);
-            }
-        }
-        var warnings = new ArrayList<String>();
-        keys.forEach((why, all) -> warnings.add(
-                String.join(", ", all) + (all.size() == 1 ? " has" : " have")
-                        + " no effect: " + why + "."));
-        return warnings;
-    }
-
-    private static <T> boolean asksForSomething(Settings settings, Setting<T> setting) {
-        T value = settings.find(setting).orElse(null);
-        return !value.equals(setting.preset())
-                && !setting.text(value).equals(NodeSettings.DEVELOPMENT.get(setting.key()));
+        return BROKER.warnings(settings,
+                each -> !settings.text(each).orElse("").equals(NodeSettings.DEVELOPMENT.get(each.key())));
     }
 }
