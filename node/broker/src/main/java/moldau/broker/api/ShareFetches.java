@@ -17,7 +17,7 @@ import moldau.broker.share.ShareSessions;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.TopicImage;
-import moldau.state.group.ShareMembers;
+import moldau.state.group.share.ShareMembers;
 import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;

@@ -10,7 +10,7 @@ import moldau.broker.partition.Shards;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.TopicNames;
 import moldau.state.group.GroupErrors;
-import moldau.state.group.StreamsAnswer;
+import moldau.state.group.streams.StreamsAnswer;
 import moldau.state.streams.GroupStatus;
 import moldau.state.streams.GroupTopology;
 import moldau.wire.Errors;

@@ -10,7 +10,7 @@ import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Sorted;
-import moldau.state.group.ConsumerLimits;
+import moldau.state.group.consumer.ConsumerLimits;
 
 /// What holds for each consumer group (KIP-848) under the image of the moment, each worked out once:
 /// groups without own configs share one. One per loop.

@@ -1,7 +1,10 @@
 package moldau.broker.config;
 
+import java.util.List;
+import moldau.base.settings.Setting;
+import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
-import moldau.state.group.GroupLimits;
+import moldau.state.group.common.GroupLimits;
 import static moldau.base.settings.Setting.ofBoolean;
 import static moldau.base.settings.Setting.ofClass;
 import static moldau.base.settings.Setting.ofInt;
@@ -10,9 +13,6 @@ import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofShort;
 import static moldau.base.settings.Setting.ofString;
 
-import java.util.List;
-import moldau.base.settings.Setting;
-import moldau.base.settings.SettingTable;
 
 /// Groups of all other protocols, their coordinators and the offsets topic. See [BrokerSettings].
 public final class GroupCoordinatorSettings {

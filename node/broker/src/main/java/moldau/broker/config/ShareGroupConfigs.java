@@ -7,7 +7,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.Sorted;
-import moldau.state.group.ShareLimits;
+import moldau.state.group.share.ShareLimits;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.Scheduling;
 

@@ -6,7 +6,7 @@ import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Sorted;
-import moldau.state.group.StreamsLimits;
+import moldau.state.group.streams.StreamsLimits;
 
 /// What holds for each streams group (KIP-1071) under the image of the moment, each worked out once: groups without
 /// own configs share one. One per loop.

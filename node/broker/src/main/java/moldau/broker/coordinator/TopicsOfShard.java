@@ -9,8 +9,8 @@ import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
-import moldau.state.group.TopicDigest;
-import moldau.state.group.Topics;
+import moldau.state.group.common.TopicDigest;
+import moldau.state.group.common.Topics;
 import moldau.wire.Uuid;
 
 /// The cluster's topics as a shard has them now.

@@ -9,6 +9,42 @@ import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
 import moldau.state.Transaction;
+import moldau.state.group.classic.ClassicGroup;
+import moldau.state.group.classic.Joins;
+import moldau.state.group.classic.Rebalances;
+import moldau.state.group.classic.Sessions;
+import moldau.state.group.common.Alarms;
+import moldau.state.group.common.Caller;
+import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Groups;
+import moldau.state.group.common.Topics;
+import moldau.state.group.common.Turn;
+import moldau.state.group.consumer.ClassicMembers;
+import moldau.state.group.consumer.ConsumerDescriptions;
+import moldau.state.group.consumer.ConsumerFences;
+import moldau.state.group.consumer.ConsumerGroup;
+import moldau.state.group.consumer.ConsumerHeartbeats;
+import moldau.state.group.consumer.ConsumerLimits;
+import moldau.state.group.consumer.Downgrades;
+import moldau.state.group.consumer.Following;
+import moldau.state.group.consumer.Upgrades;
+import moldau.state.group.offsets.Commits;
+import moldau.state.group.offsets.Deletions;
+import moldau.state.group.offsets.Expiry;
+import moldau.state.group.offsets.Fetches;
+import moldau.state.group.offsets.Offsets;
+import moldau.state.group.share.ShareGroup;
+import moldau.state.group.share.ShareLimits;
+import moldau.state.group.share.ShareMembers;
+import moldau.state.group.share.ShareOffsets;
+import moldau.state.group.streams.StreamsAnswer;
+import moldau.state.group.streams.StreamsAssignments;
+import moldau.state.group.streams.StreamsDescriptions;
+import moldau.state.group.streams.StreamsGroup;
+import moldau.state.group.streams.StreamsLimits;
+import moldau.state.group.streams.StreamsMembers;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
@@ -56,6 +92,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final ConsumerLimits.OfGroup consumerLimits;
     private final Alarms alarms = new Alarms();
     private final Groups groups = new Groups(alarms);
+    private final GroupReplay replay = new GroupReplay(groups);
     private final Offsets offsets = new Offsets();
 
     private final Rebalances rebalances;
@@ -244,16 +281,16 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public void apply(GroupRecord record, long offset) {
         switch (record) {
             case GroupRecord.Classic classic -> {
-                groups.apply(classic);
+                replay.apply(classic);
                 if (classic.value() == null) existsByOffsets(classic.key().group());
             }
             case GroupRecord.Consumer consumer -> {
-                groups.apply(consumer);
+                replay.apply(consumer);
                 if (groups.get(consumer.group()) == null) existsByOffsets(consumer.group());
             }
-            case GroupRecord.Share share -> groups.apply(share);
+            case GroupRecord.Share share -> replay.apply(share);
             case GroupRecord.Streams streams -> {
-                groups.apply(streams);
+                replay.apply(streams);
                 if (groups.get(streams.group()) == null) existsByOffsets(streams.group());
             }
             case GroupRecord.Offset committed -> {
@@ -279,9 +316,9 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     private void existsByOffsets(String group) {
         if (!offsets.isEmpty(group) || offsets.isPending(group)) {
-            groups.ensure(group);
+            replay.ensure(group);
         } else {
-            groups.offsetsGone(group);
+            replay.offsetsGone(group);
         }
     }
 
@@ -296,6 +333,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 case ConsumerGroup group -> group.activate(nowMs, consumerLimits.of(group.id()));
                 case ShareGroup group -> shareMembers.activate(group, nowMs);
                 case StreamsGroup group -> streamsMembers.activate(group, nowMs);
+                default -> throw new AssertionError(each.type());
             }
             alarms.watch(each);
         }
@@ -327,6 +365,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             }
             case ShareGroup group -> shareMembers.tick(group, turn);
             case StreamsGroup group -> streamsMembers.tick(group, turn);
+            default -> throw new AssertionError(due.type());
         }
     }
 
@@ -349,7 +388,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 case ClassicGroup group -> group.checkInvariants();
                 case ConsumerGroup group -> group.checkInvariants();
                 case StreamsGroup group -> group.checkInvariants();
-                case ShareGroup _ -> {
+                default -> {
                 }
             }
             if (active && alarms.ofMs(each) > each.nextDeadlineMs()) {

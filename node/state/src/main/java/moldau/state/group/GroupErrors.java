@@ -3,6 +3,8 @@ package moldau.state.group;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.state.Refusal;
+import moldau.state.group.classic.Answers;
+import moldau.state.group.streams.StreamsAnswer;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
@@ -75,7 +77,7 @@ public final class GroupErrors {
 
     /// @param why may be null
     public static StreamsGroupHeartbeatResponse streamsGroupHeartbeat(short code, String why) {
-        return StreamsGroupHeartbeatResponse.DEFAULT.withErrorCode(code).withErrorMessage(why).withStatus(List.of());
+        return StreamsAnswer.refusal(code, why);
     }
 
     public static LeaveGroupResponse leaveGroup(short code) {

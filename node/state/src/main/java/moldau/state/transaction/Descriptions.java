@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import moldau.state.group.TopicPatterns;
+import moldau.state.group.consumer.TopicPatterns;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeTransactionsResponse;
 import moldau.wire.message.ListTransactionsRequest;

@@ -7,6 +7,8 @@ import java.util.TreeSet;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
 import moldau.state.Refusal;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.consumer.ConsumerLimits;
 import org.junit.jupiter.api.Test;
 
 /// Members of a consumer group come, go, crash, lose answers and change their minds, topics come, grow and

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.GroupRecords;
 import moldau.wire.Errors;
 import moldau.wire.WireWriter;
 import moldau.wire.message.OffsetCommitRequest;

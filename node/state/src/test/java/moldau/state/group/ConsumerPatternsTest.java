@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.consumer.TopicPatterns;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static moldau.state.group.Stage.SESSION_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import moldau.state.Refusal;
+import moldau.state.group.common.GroupLimits;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 

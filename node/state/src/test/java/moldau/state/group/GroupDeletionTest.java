@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecords;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;

@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
 import moldau.state.Refusal;
+import moldau.state.group.common.GroupLimits;
 import org.junit.jupiter.api.Test;
 
 /// Members come, go, crash and restart, coordinators fail over and lose what was not committed, the

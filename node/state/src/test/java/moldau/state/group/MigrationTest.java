@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.state.group.consumer.ConsumerLimits;
+import moldau.state.group.consumer.ConsumerProtocol;
 import moldau.wire.Errors;
 import moldau.wire.WireWriter;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;

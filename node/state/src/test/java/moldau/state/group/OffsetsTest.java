@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import moldau.state.Refusal;
+import moldau.state.group.common.GroupRecord;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.OffsetCommitRequest;

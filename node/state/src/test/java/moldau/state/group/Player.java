@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import moldau.state.group.consumer.ConsumerLimits;
+import moldau.state.group.consumer.ConsumerMember;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.sim.Choices;
+import moldau.state.group.consumer.ConsumerMember;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;

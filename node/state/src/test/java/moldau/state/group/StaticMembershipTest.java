@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import moldau.state.Refusal;
+import moldau.state.group.common.GroupRecord;
 import moldau.wire.Errors;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.JoinGroupResponse;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import moldau.state.group.streams.StreamsLimits;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskStanding;
 import org.junit.jupiter.api.Test;

@@ -1,18 +1,11 @@
 package moldau.state.group;
 
-import moldau.state.streams.TaskStanding;
-import static moldau.state.group.StreamsThread.internal;
-import static moldau.state.group.StreamsThread.reading;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
+import moldau.state.streams.TaskStanding;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
@@ -26,6 +19,13 @@ import moldau.wire.message.StreamsGroupHeartbeatRequest.Topology;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import static moldau.state.group.StreamsThread.internal;
+import static moldau.state.group.StreamsThread.reading;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 
 class StreamsGroupTest {
     private final Stage stage = new Stage();

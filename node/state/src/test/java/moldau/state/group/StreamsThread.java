@@ -2,6 +2,7 @@ package moldau.state.group;
 
 import java.util.List;
 import java.util.Set;
+import moldau.state.group.streams.StreamsAnswer;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
 import moldau.wire.Errors;

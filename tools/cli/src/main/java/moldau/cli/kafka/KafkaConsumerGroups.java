@@ -17,7 +17,7 @@ import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.state.group.TopicPatterns;
+import moldau.state.group.consumer.TopicPatterns;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 

@@ -1,0 +1,83 @@
+package moldau.state.group;
+
+import moldau.state.group.classic.ClassicGroup;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.GroupRecords;
+import moldau.state.group.common.Groups;
+import moldau.state.group.consumer.ConsumerGroup;
+import moldau.state.group.share.ShareGroup;
+import moldau.state.group.streams.StreamsGroup;
+
+/// Applies the records of the log to the groups. A record of another protocol replaces the group that had the id.
+///
+/// A group exists because a record says so: its own, or an offset committed for it. Offsets alone
+/// make what Kafka calls a simple group: classic, empty, without a protocol type.
+final class GroupReplay {
+    private final Groups groups;
+
+    GroupReplay(Groups groups) {
+        this.groups = groups;
+    }
+
+    void apply(GroupRecord.Classic record) {
+        String id = record.key().group();
+        if (record.value() == null) {
+            if (groups.get(id, ClassicGroup.class) != null) groups.remove(id);
+            return;
+        }
+        ClassicGroup group = groups.get(id, ClassicGroup.class);
+        if (group == null) {
+            group = new ClassicGroup(id);
+            groups.put(group);
+        }
+        group.apply(record.value());
+    }
+
+    /// A group that is known by its offsets only gives way: its members were not there yet.
+    void apply(GroupRecord.Consumer record) {
+        ConsumerGroup group = groups.get(record.group(), ConsumerGroup.class);
+        if (group == null) {
+            if (GroupRecords.isTombstone(record)
+                    || groups.get(record.group()) instanceof ClassicGroup it && it.isLogged()) {
+                return;
+            }
+            group = new ConsumerGroup(record.group());
+            groups.put(group);
+        }
+        group.apply(record);
+        if (group.isGone()) groups.remove(record.group());
+    }
+
+    void apply(GroupRecord.Share record) {
+        if (groups.get(record.group()) instanceof ShareGroup group) {
+            group.apply(record);
+            if (group.isGone()) groups.remove(group.id());
+        } else if (record.value() != null) {
+            var group = new ShareGroup(record.group());
+            group.apply(record);
+            groups.put(group);
+        }
+    }
+
+    void apply(GroupRecord.Streams record) {
+        if (groups.get(record.group()) instanceof StreamsGroup group) {
+            group.apply(record);
+            if (group.isGone()) groups.remove(group.id());
+        } else if (record.value() != null) {
+            var group = new StreamsGroup(record.group());
+            group.apply(record);
+            groups.put(group);
+        }
+    }
+
+    /// An offset was committed for a group: it exists from now on.
+    void ensure(String id) {
+        if (groups.get(id) == null) groups.put(new ClassicGroup(id));
+    }
+
+    /// The last offset of the group is gone; so is a group that the log knows by nothing else.
+    void offsetsGone(String id) {
+        ClassicGroup group = groups.get(id, ClassicGroup.class);
+        if (group != null && group.isEmpty() && !group.isLogged()) groups.remove(id);
+    }
+}

@@ -1,0 +1,26 @@
+package moldau.state.group.common;
+
+import java.util.List;
+
+/// A group of any type, as far as all types are alike.
+///
+/// Each [GroupType] has one implementation, in the package of its protocol. That is why the interface is not sealed.
+public interface Group {
+    String id();
+
+    GroupType type();
+
+    /// Without members: it may be deleted, and anyone may commit offsets to it.
+    boolean isEmpty();
+
+    /// The state in answers.
+    String stateText();
+
+    String protocolType();
+
+    /// When it needs a tick; `Machine.NEVER` if it does not.
+    long nextDeadlineMs();
+
+    /// The records that end the group in the log. Its offsets are another matter.
+    List<GroupRecord> tombstones();
+}

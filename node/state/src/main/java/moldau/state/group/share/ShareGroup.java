@@ -1,0 +1,198 @@
+package moldau.state.group.share;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.state.Machine;
+import moldau.state.group.common.Assignment;
+import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.GroupState;
+import moldau.state.group.common.GroupType;
+import moldau.wire.record.ShareGroupCurrentMemberAssignmentKey;
+import moldau.wire.record.ShareGroupCurrentMemberAssignmentValue;
+import moldau.wire.record.ShareGroupMemberMetadataKey;
+import moldau.wire.record.ShareGroupMemberMetadataValue;
+import moldau.wire.record.ShareGroupMetadataKey;
+import moldau.wire.record.ShareGroupMetadataValue;
+import moldau.wire.record.ShareGroupStatePartitionMetadataKey;
+import moldau.wire.record.ShareGroupStatePartitionMetadataValue;
+import moldau.wire.record.ShareGroupTargetAssignmentMemberKey;
+import moldau.wire.record.ShareGroupTargetAssignmentMemberValue;
+import moldau.wire.record.ShareGroupTargetAssignmentMetadataKey;
+import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
+
+/// A share group (KIP-932) as its records have it. Partitions are not owned, so nothing is ever revoked: a member
+/// goes straight to its target.
+public final class ShareGroup implements Group {
+    /// Of a group that nobody has joined yet.
+    private static final int FIRST_EPOCH = 1;
+
+    private final String id;
+    private final SortedMap<String, ShareGroupMemberMetadataValue> members = new TreeMap<>();
+    private final Map<String, Standing> standings = new TreeMap<>();
+    private final Map<String, Assignment> targets = new TreeMap<>();
+    private ShareGroupMetadataValue head;
+    private ShareGroupTargetAssignmentMetadataValue targetHead;
+    private SharedTopics topics;
+
+    // The leader's alone.
+    private final Map<String, Long> sessionEndsMs = new HashMap<>();
+    private boolean isChecked;
+    private long errandsEndMs = Long.MIN_VALUE;
+
+    /// What a member was told last.
+    record Standing(int epoch, int previousEpoch, Assignment assignment) {
+        static final Standing NEW = new Standing(0, -1, Assignment.NONE);
+    }
+
+    public ShareGroup(String id) {
+        this.id = id;
+    }
+
+    public void apply(GroupRecord.Share record) {
+        isChecked = false;
+        switch (record.key()) {
+            case ShareGroupMetadataKey _ -> head = (ShareGroupMetadataValue) record.value();
+            case ShareGroupTargetAssignmentMetadataKey _ ->
+                    targetHead = (ShareGroupTargetAssignmentMetadataValue) record.value();
+            case ShareGroupStatePartitionMetadataKey _ -> topics =
+                    record.value() instanceof ShareGroupStatePartitionMetadataValue it ? SharedTopics.of(it) : null;
+            case ShareGroupMemberMetadataKey key -> {
+                members.compute(key.memberId(), (_, _) -> (ShareGroupMemberMetadataValue) record.value());
+                if (record.value() == null) sessionEndsMs.remove(key.memberId());
+            }
+            case ShareGroupTargetAssignmentMemberKey key -> targets.compute(key.memberId(), (_, _) ->
+                    record.value() instanceof ShareGroupTargetAssignmentMemberValue it
+                            ? ShareGroupRecords.assignment(it) : null);
+            case ShareGroupCurrentMemberAssignmentKey key -> standings.compute(key.memberId(), (_, _) ->
+                    record.value() instanceof ShareGroupCurrentMemberAssignmentValue it
+                            ? ShareGroupRecords.standing(it) : null);
+            default -> throw new AssertionError(record.key());
+        }
+    }
+
+    /// Nothing of it is left in the log.
+    public boolean isGone() {
+        return head == null && targetHead == null && topics == null
+                && members.isEmpty() && standings.isEmpty() && targets.isEmpty();
+    }
+
+    /// In the order that Kafka's coordinator can replay.
+    @Override
+    public List<GroupRecord> tombstones() {
+        var all = new ArrayList<GroupRecord>();
+        for (String each : standings.keySet()) all.add(ShareGroupRecords.standing(id, each, null));
+        for (String each : targets.keySet()) all.add(ShareGroupRecords.target(id, each, null));
+        all.add(ShareGroupRecords.targetHead(id, null));
+        for (String each : members.keySet()) all.add(ShareGroupRecords.member(id, each, null));
+        all.add(ShareGroupRecords.topics(id, null));
+        all.add(ShareGroupRecords.head(id, null));
+        return all;
+    }
+
+    int epoch() {
+        return head == null ? FIRST_EPOCH : head.epoch();
+    }
+
+    /// Of the topics that its members read, when the epoch began.
+    long digest() {
+        return head == null ? 0 : head.metadataHash();
+    }
+
+    int targetEpoch() {
+        return targetHead == null ? FIRST_EPOCH : targetHead.assignmentEpoch();
+    }
+
+    long targetWallMs() {
+        return targetHead == null ? 0 : targetHead.assignmentTimestamp();
+    }
+
+    SortedMap<String, ShareGroupMemberMetadataValue> members() {
+        return Collections.unmodifiableSortedMap(members);
+    }
+
+    Standing standing(String member) {
+        return standings.getOrDefault(member, Standing.NEW);
+    }
+
+    Map<String, Assignment> targets() {
+        return Collections.unmodifiableMap(targets);
+    }
+
+    public SharedTopics topics() {
+        return topics == null ? SharedTopics.NONE : topics;
+    }
+
+    SortedSet<String> subscribedTopics() {
+        var names = new TreeSet<String>();
+        for (ShareGroupMemberMetadataValue each : members.values()) names.addAll(each.subscribedTopicNames());
+        return names;
+    }
+
+    /// Whether neither it nor its topics have changed since it was found to need nothing.
+    boolean isChecked() {
+        return isChecked;
+    }
+
+    public void checked(boolean is) {
+        isChecked = is;
+    }
+
+    /// Whether share coordinators have been asked for something on its behalf, and may still answer.
+    boolean awaitsErrands(long nowMs) {
+        return nowMs < errandsEndMs;
+    }
+
+    void awaitErrands(long untilMs) {
+        errandsEndMs = untilMs;
+    }
+
+    void keep(String member, long untilMs) {
+        sessionEndsMs.put(member, untilMs);
+    }
+
+    List<String> silentMembers(long nowMs) {
+        return members.keySet().stream()
+                .filter(member -> sessionEndsMs.getOrDefault(member, Machine.NEVER) <= nowMs)
+                .toList();
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public GroupType type() {
+        return GroupType.SHARE;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    @Override
+    public String stateText() {
+        return isEmpty() ? GroupState.EMPTY.text : GroupState.STABLE.text;
+    }
+
+    @Override
+    public String protocolType() {
+        return GroupType.SHARE.protocolType;
+    }
+
+    @Override
+    public long nextDeadlineMs() {
+        long nextMs = Machine.NEVER;
+        for (long each : sessionEndsMs.values()) nextMs = Math.min(nextMs, each);
+        return nextMs;
+    }
+}

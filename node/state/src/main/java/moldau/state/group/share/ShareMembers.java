@@ -1,0 +1,299 @@
+package moldau.state.group.share;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.state.Decision;
+import moldau.state.group.common.Alarms;
+import moldau.state.group.common.Assignment;
+import moldau.state.group.common.Caller;
+import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Groups;
+import moldau.state.group.common.TopicDigest;
+import moldau.state.group.common.Topics;
+import moldau.state.group.common.Turn;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.ShareGroupDescribeResponse;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.ShareGroupHeartbeatResponse;
+import moldau.wire.record.ShareGroupMemberMetadataValue;
+import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
+
+/// Who is in a share group and reads what: the heartbeat, which is all that members send to their coordinator,
+/// and descriptions.
+public final class ShareMembers {
+    private static final int JOINS = 0;
+    private static final int LEAVES = -1;
+    private static final int MEMBER_ID_LENGTH_MAX = 36;
+    /// While partitions are about to be given out members ask so often, and not after a whole interval.
+    private static final int SOON_MS = 100;
+
+    private final ShareLimits.OfGroup limits;
+    private final Groups groups;
+    private final Topics topics;
+    private final Alarms alarms;
+
+    private record Beat(Caller caller, ShareGroupHeartbeatRequest request, ShareLimits limits) {
+        String member() {
+            return request.memberId();
+        }
+    }
+
+    public ShareMembers(ShareLimits.OfGroup limits, Groups groups, Topics topics, Alarms alarms) {
+        this.limits = limits;
+        this.groups = groups;
+        this.topics = topics;
+        this.alarms = alarms;
+    }
+
+    /// Whether a member may call itself so.
+    public static boolean isMemberId(String text) {
+        return text != null && !text.isBlank() && text.length() <= MEMBER_ID_LENGTH_MAX;
+    }
+
+    public Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> heartbeat(
+            Caller caller, ShareGroupHeartbeatRequest request) {
+        String complaint = complaint(request);
+        if (complaint != null) return refuse(Errors.INVALID_REQUEST, complaint);
+        String id = request.groupId();
+        var beat = new Beat(caller, request, limits.of(id));
+        return switch (groups.get(id)) {
+            case ShareGroup group -> request.memberEpoch() == JOINS ? join(group, beat) : stay(group, beat);
+            case null -> request.memberEpoch() == JOINS
+                    ? join(new ShareGroup(id), beat)
+                    : refuse(Errors.GROUP_ID_NOT_FOUND, missing(id, null));
+            case Group other -> refuse(Errors.GROUP_ID_NOT_FOUND, missing(id, other));
+        };
+    }
+
+    /// Why `id` is no share group.
+    ///
+    /// @param found what it is instead; null if nothing
+    static String missing(String id, Group found) {
+        return found == null ? "Group " + id + " not found." : "Group " + id + " is not a share group.";
+    }
+
+    private static String complaint(ShareGroupHeartbeatRequest request) {
+        if (!isMemberId(request.memberId())) return "A member id has 1 to " + MEMBER_ID_LENGTH_MAX + " characters.";
+        if (request.groupId().isBlank()) return "A share group needs an id.";
+        if (request.rackId() != null && request.rackId().isBlank()) return "A rack has a name, or is left out.";
+        if (request.memberEpoch() < LEAVES) return "There is no member epoch " + request.memberEpoch() + ".";
+        List<String> names = request.subscribedTopicNames();
+        return request.memberEpoch() == JOINS && (names == null || names.isEmpty())
+                ? "A member that joins has to name its topics." : null;
+    }
+
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> join(ShareGroup group, Beat beat) {
+        if (!group.members().containsKey(beat.member()) && group.members().size() >= beat.limits.membersMax()) {
+            return refuse(Errors.GROUP_MAX_SIZE_REACHED,
+                    "The group has " + beat.limits.membersMax() + " members, as many as group.share.max.size allows.");
+        }
+        return subscribe(group, beat);
+    }
+
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> stay(ShareGroup group, Beat beat) {
+        if (!group.members().containsKey(beat.member())) {
+            return refuse(Errors.UNKNOWN_MEMBER_ID, "Group " + group.id() + " has no member " + beat.member() + ".");
+        }
+        int epoch = beat.request.memberEpoch();
+        if (epoch == LEAVES) {
+            return Decision.of(without(group, List.of(beat.member())), ShareErrands.none(
+                    ShareGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member()).withMemberEpoch(LEAVES)));
+        }
+        ShareGroup.Standing standing = group.standing(beat.member());
+        if (epoch != standing.epoch() && epoch != standing.previousEpoch()) {
+            return refuse(Errors.FENCED_MEMBER_EPOCH,
+                    "The member is in epoch " + standing.epoch() + ", not " + epoch + ": it has to join again.");
+        }
+        return subscribe(group, beat);
+    }
+
+    /// First step: what the member says of itself. Other wishes begin an epoch.
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> subscribe(ShareGroup group, Beat beat) {
+        ShareGroupMemberMetadataValue before = group.members().get(beat.member());
+        ShareGroupHeartbeatRequest request = beat.request;
+        var now = new ShareGroupMemberMetadataValue(
+                request.rackId() != null || before == null ? request.rackId() : before.rackId(),
+                beat.caller.clientId(), beat.caller.host(),
+                request.subscribedTopicNames() == null
+                        ? before.subscribedTopicNames() : List.copyOf(new TreeSet<>(request.subscribedTopicNames())));
+        var records = new ArrayList<GroupRecord>();
+        if (!now.equals(before)) records.add(ShareGroupRecords.member(group.id(), beat.member(), now));
+        if (before == null || !now.subscribedTopicNames().equals(before.subscribedTopicNames())) {
+            var names = new TreeSet<>(now.subscribedTopicNames());
+            group.members().forEach((id, other) -> {
+                if (!id.equals(beat.member())) names.addAll(other.subscribedTopicNames());
+            });
+            records.add(ShareGroupRecords.nextEpoch(group, TopicDigest.of(names, topics)));
+        }
+        return Decision.first(records, () -> follow((ShareGroup) groups.get(group.id()), beat));
+    }
+
+    /// Second step: the group follows its topics and members.
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> follow(ShareGroup group, Beat beat) {
+        long sessionEndMs = beat.caller.nowMs() + beat.limits.sessionTimeoutMs();
+        group.keep(beat.member(), sessionEndMs);
+        alarms.watch(group, sessionEndMs);
+        if (group.isChecked()) return tell(group, beat, true);
+
+        var records = new ArrayList<GroupRecord>();
+        SortedSet<String> names = group.subscribedTopics();
+        SharedTopics shared = group.topics().existing(topics);
+        var read = new HashSet<Uuid>();
+        for (String name : names) {
+            Uuid id = topics.id(name);
+            read.add(id);
+            if (!shared.deleting().contains(id)) shared = shared.initializing(id, topics.partitionCount(name));
+        }
+        Assignment ready = shared.initialized().only(read::contains);
+        long digest = TopicDigest.of(names, topics);
+        int epoch = group.epoch();
+        // New partitions begin an epoch when they can be given out, and not one before that too.
+        boolean hasChanged = digest != group.digest() && shared.initializing().isEmpty();
+        if (hasChanged || epoch == group.targetEpoch() && !ready.equals(targeted(group))) {
+            records.add(ShareGroupRecords.nextEpoch(group, digest));
+            epoch++;
+        }
+        boolean waits = epoch > group.targetEpoch() && pauseMs(group, beat) > 0;
+        if (epoch > group.targetEpoch() && !waits) assign(group, ready, epoch, beat.caller.wallMs(), records);
+        if (!shared.equals(group.topics())) records.add(ShareGroupRecords.topics(group.id(), shared.value(topics)));
+        boolean isSettled = !waits && shared.initializing().isEmpty() && shared.deleting().isEmpty();
+        return Decision.first(records, () -> {
+            group.checked(isSettled);
+            return tell(group, beat, isSettled);
+        });
+    }
+
+    /// All partitions that somebody is to read.
+    private static Assignment targeted(ShareGroup group) {
+        var all = new Assignment.Growing();
+        for (Assignment each : group.targets().values()) each.byTopic().forEach(all::add);
+        return all.build();
+    }
+
+    /// How long the next assignment has to wait. Where nobody reads anything, nobody is disturbed by one.
+    private static long pauseMs(ShareGroup group, Beat beat) {
+        long sinceMs = beat.caller.wallMs() - group.targetWallMs();
+        return sinceMs < 0 || targeted(group).isEmpty() ? 0 : beat.limits.assignmentIntervalMs() - sinceMs;
+    }
+
+    private void assign(ShareGroup group, Assignment ready, int epoch, long wallMs, List<GroupRecord> records) {
+        var wishes = new TreeMap<String, Set<Uuid>>();
+        group.members().forEach((id, member) -> wishes.put(id, topicIds(member)));
+        SimpleAssignor.assign(wishes, ready, group.targets()).forEach((id, target) -> {
+            if (!target.equals(group.targets().get(id))) records.add(ShareGroupRecords.target(group.id(), id, target));
+        });
+        records.add(ShareGroupRecords.targetHead(group.id(),
+                new ShareGroupTargetAssignmentMetadataValue(epoch, wallMs)));
+    }
+
+    private Set<Uuid> topicIds(ShareGroupMemberMetadataValue member) {
+        var ids = new HashSet<Uuid>();
+        for (String each : member.subscribedTopicNames()) ids.add(topics.id(each));
+        ids.remove(Uuid.ZERO);
+        return ids;
+    }
+
+    /// Last step: the member is told its target.
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> tell(
+            ShareGroup group, Beat beat, boolean isSettled) {
+        ShareGroup.Standing before = group.standing(beat.member());
+        Assignment target = group.targets().getOrDefault(beat.member(), Assignment.NONE)
+                .only(topicIds(group.members().get(beat.member()))::contains);
+        int epoch = group.targetEpoch();
+        var now = new ShareGroup.Standing(
+                epoch, epoch == before.epoch() ? before.previousEpoch() : before.epoch(), target);
+        // Who names its topics or is in an earlier epoch may have missed an answer.
+        boolean isNews = !target.equals(before.assignment())
+                || beat.request.subscribedTopicNames() != null || beat.request.memberEpoch() != before.epoch();
+        int intervalMs = isSettled ? beat.limits.heartbeatIntervalMs() : soonMs(group, beat);
+        var answer = ShareGroupHeartbeatResponse.DEFAULT
+                .withMemberId(beat.member())
+                .withMemberEpoch(epoch)
+                .withHeartbeatIntervalMs(intervalMs)
+                .withAssignment(!isNews ? null : new ShareGroupHeartbeatResponse.Assignment(
+                        ShareGroupRecords.rows(target, ShareGroupHeartbeatResponse.TopicPartitions::new)));
+        return Decision.of(
+                now.equals(before) ? List.of() : List.of(ShareGroupRecords.standing(group.id(), beat.member(), now)),
+                new ShareErrands<>(answer, isSettled ? List.of() : errands(group, beat)));
+    }
+
+    /// When something is about to change. If that takes long, members ask less and less often.
+    private static int soonMs(ShareGroup group, Beat beat) {
+        long pauseMs = pauseMs(group, beat);
+        long waitMs = pauseMs > 0 ? pauseMs : (beat.caller.wallMs() - group.targetWallMs()) / 4;
+        return (int) Math.min(beat.limits.heartbeatIntervalMs(), Math.max(SOON_MS, waitMs));
+    }
+
+    private List<StateQuestion> errands(ShareGroup group, Beat beat) {
+        if (group.awaitsErrands(beat.caller.nowMs())) return List.of();
+        var questions = new ArrayList<StateQuestion>();
+        SharedTopics shared = group.topics();
+        for (Uuid topic : shared.deleting()) questions.addAll(ShareOffsets.deletions(group, topic, topics));
+        for (Uuid topic : shared.initializing().byTopic().keySet()) {
+            for (int each : shared.initializing().of(topic)) questions.add(ShareOffsets.beginning(group, topic, each));
+        }
+        if (!questions.isEmpty()) group.awaitErrands(beat.caller.nowMs() + beat.limits.retryMs());
+        return questions;
+    }
+
+    private List<GroupRecord> without(ShareGroup group, List<String> leaving) {
+        var records = new ArrayList<GroupRecord>();
+        var names = new TreeSet<String>();
+        group.members().forEach((id, member) -> {
+            if (leaving.contains(id)) records.addAll(ShareGroupRecords.noMember(group.id(), id));
+            else names.addAll(member.subscribedTopicNames());
+        });
+        records.add(ShareGroupRecords.nextEpoch(group, TopicDigest.of(names, topics)));
+        return records;
+    }
+
+    /// Every member found in the log has one session timeout to show that it lives.
+    public void activate(ShareGroup group, long nowMs) {
+        for (String each : group.members().keySet()) group.keep(each, nowMs + limits.of(group.id()).sessionTimeoutMs());
+    }
+
+    /// Takes out the members that have been silent for too long.
+    public void tick(ShareGroup group, Turn turn) {
+        List<String> silent = group.silentMembers(turn.nowMs);
+        if (silent.isEmpty()) return;
+        // In case the records cannot be written.
+        for (String each : silent) group.keep(each, turn.nowMs + GroupLimits.RETRY_MS);
+        without(group, silent).forEach(turn::write);
+    }
+
+    public Decision<GroupRecord, ShareGroupDescribeResponse.Group> describe(String id) {
+        var answer = ShareGroupDescribeResponse.Group.DEFAULT.withGroupId(id);
+        if (!(groups.get(id) instanceof ShareGroup group)) {
+            return Decision.answer(
+                    answer.withErrorCode(Errors.GROUP_ID_NOT_FOUND).withErrorMessage(missing(id, groups.get(id))));
+        }
+        var members = new ArrayList<ShareGroupDescribeResponse.Member>();
+        group.members().forEach((member, it) -> {
+            ShareGroup.Standing standing = group.standing(member);
+            var assignment = new ShareGroupDescribeResponse.Assignment(ShareGroupRecords.rows(
+                    standing.assignment().only(topic -> topics.name(topic) != null),
+                    (topic, all) -> new ShareGroupDescribeResponse.TopicPartitions(topic, topics.name(topic), all)));
+            members.add(new ShareGroupDescribeResponse.Member(member, it.rackId(), standing.epoch(),
+                    it.clientId(), it.clientHost(), it.subscribedTopicNames(), assignment));
+        });
+        return Decision.answer(answer.withGroupState(group.stateText())
+                .withGroupEpoch(group.epoch())
+                .withAssignmentEpoch(group.targetEpoch())
+                .withAssignorName(SimpleAssignor.NAME)
+                .withMembers(members));
+    }
+
+    private static Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> refuse(short error, String why) {
+        return Decision.answer(
+                ShareErrands.none(ShareGroupHeartbeatResponse.DEFAULT.withErrorCode(error).withErrorMessage(why)));
+    }
+}

@@ -1,0 +1,168 @@
+package moldau.state.group.share;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import moldau.state.Decision;
+import moldau.state.group.common.Assignment;
+import moldau.state.group.common.Caller;
+import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Groups;
+import moldau.state.group.common.Topics;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+
+/// The group coordinator's part in describing, setting and deleting how far a share group is. The progress itself
+/// is with share coordinators: this says whether they may be asked, and what.
+public final class ShareOffsets {
+    private final ShareLimits.OfGroup limits;
+    private final Groups groups;
+    private final Topics topics;
+
+    /// Whether the group allows it.
+    ///
+    /// @param why words for `error`, or null
+    public record Leave(short error, String why) {
+        public static final Leave GRANTED = new Leave(Errors.NONE, null);
+    }
+
+    public ShareOffsets(ShareLimits.OfGroup limits, Groups groups, Topics topics) {
+        this.limits = limits;
+        this.groups = groups;
+        this.topics = topics;
+    }
+
+    /// Summaries of all partitions that the group has begun with; a group that is not there has none.
+    public Decision<GroupRecord, ShareErrands<Leave>> describe(String id) {
+        Group found = groups.get(id);
+        if (found == null) return Decision.answer(ShareErrands.none(Leave.GRANTED));
+        if (!(found instanceof ShareGroup group)) return notFound(id);
+        var questions = new ArrayList<StateQuestion>();
+        group.topics().existing(topics).initialized().byTopic().forEach((topic, partitions) -> {
+            for (int each : partitions) questions.add(new StateQuestion.Summarize(new SharePartitionKey(id, topic,
+                    each)));
+        });
+        return Decision.answer(new ShareErrands<>(Leave.GRANTED, questions));
+    }
+
+    /// Puts a group without members to other offsets, and makes it if there is none. That begins an epoch, by which
+    /// leaders that still have the old progress in memory are refused.
+    ///
+    /// @param starts of partitions that exist
+    public Decision<GroupRecord, ShareErrands<Leave>> alter(
+            Caller caller, String id, Map<SharePartitionKey, Long> starts) {
+        if (id.isBlank()) return refuse(Errors.INVALID_GROUP_ID, "A share group needs an id.");
+        Group found = groups.get(id);
+        if (found != null && !(found instanceof ShareGroup)) return notFound(id);
+        ShareGroup before = found == null ? new ShareGroup(id) : (ShareGroup) found;
+        if (!before.isEmpty()) return notEmpty(id);
+        if (starts.isEmpty()) return Decision.answer(ShareErrands.none(Leave.GRANTED));
+        SharedTopics shared = before.topics().existing(topics);
+        var altered = new TreeSet<Uuid>();
+        for (SharePartitionKey each : starts.keySet()) altered.add(each.topicId());
+        for (Uuid topic : altered) {
+            if (topics.name(topic) == null) return refuse(Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
+            shared = shared.deleted(topic).initializing(topic, topics.partitionCount(topics.name(topic)));
+        }
+        return Decision.first(
+                List.of(ShareGroupRecords.nextEpoch(before, 0), ShareGroupRecords.topics(id, shared.value(topics))),
+                () -> {
+                    var group = (ShareGroup) groups.get(id);
+                    var questions = new TreeMap<SharePartitionKey, StateQuestion>();
+                    for (Uuid topic : altered) {
+                        for (int each : group.topics().initializing().of(topic)) {
+                            questions.put(new SharePartitionKey(id, topic, each), beginning(group, topic, each));
+                        }
+                    }
+                    starts.forEach((key, start) ->
+                            questions.put(key, new StateQuestion.Initialize(key, group.epoch(), start)));
+                    return Decision.answer(errands(caller, group, List.copyOf(questions.values())));
+                });
+    }
+
+    /// Begins to forget topics of a group without members. Those it knows nothing of get no questions.
+    public Decision<GroupRecord, ShareErrands<Leave>> delete(Caller caller, String id, Predicate<Uuid> which) {
+        if (!(groups.get(id) instanceof ShareGroup group)) return notFound(id);
+        if (!group.isEmpty()) return notEmpty(id);
+        SharedTopics shared = group.topics().existing(topics);
+        var questions = new ArrayList<StateQuestion>();
+        for (Uuid topic : shared.all()) {
+            if (!which.test(topic)) continue;
+            shared = shared.deleting(topic);
+            questions.addAll(deletions(group, topic, topics));
+        }
+        return Decision.of(changed(group, shared), errands(caller, group, questions));
+    }
+
+    /// Notes what share coordinators have done. A topic counts only as a whole: the rest of one that is half
+    /// initialized would be taken for partitions that were added later.
+    ///
+    /// @param answers one for each of `questions`
+    public Decision<GroupRecord, Leave> errandsDone(String id, List<StateQuestion> questions,
+            List<StateAnswer> answers) {
+        if (!(groups.get(id) instanceof ShareGroup group)) return Decision.answer(Leave.GRANTED);
+        group.awaitErrands(Long.MIN_VALUE);
+        var failed = new HashSet<Uuid>();
+        var initialized = new Assignment.Growing();
+        var deleted = new TreeSet<Uuid>();
+        for (int i = 0; i < questions.size(); i++) {
+            SharePartitionKey key = questions.get(i).key();
+            if (answers.get(i).isRefusal()) failed.add(key.topicId());
+            else if (questions.get(i) instanceof StateQuestion.Delete) deleted.add(key.topicId());
+            else initialized.add(key.topicId(), key.partition());
+        }
+        SharedTopics shared = group.topics().existing(topics);
+        for (Uuid topic : deleted) if (!failed.contains(topic)) shared = shared.deleted(topic);
+        for (var topic : initialized.build().byTopic().entrySet()) {
+            if (!failed.contains(topic.getKey())) shared = shared.initialized(topic.getKey(), topic.getValue());
+        }
+        return Decision.of(changed(group, shared), Leave.GRANTED);
+    }
+
+    /// A topic that is new to the group begins where its settings say; a partition added to a known one at its
+    /// first record, so that none is skipped.
+    static StateQuestion beginning(ShareGroup group, Uuid topic, int partition) {
+        boolean isKnown = !group.topics().initialized().of(topic).isEmpty();
+        return new StateQuestion.Initialize(
+                new SharePartitionKey(group.id(), topic, partition), group.epoch(),
+                        isKnown ? 0 : ShareProgress.UNKNOWN);
+    }
+
+    static List<StateQuestion> deletions(ShareGroup group, Uuid topic, Topics topics) {
+        return IntStream.range(0, topics.partitionCount(topics.name(topic)))
+                .<StateQuestion>mapToObj(it -> new StateQuestion.Delete(new SharePartitionKey(group.id(), topic, it)))
+                .toList();
+    }
+
+    private ShareErrands<Leave> errands(Caller caller, ShareGroup group, List<StateQuestion> questions) {
+        if (!questions.isEmpty()) group.awaitErrands(caller.nowMs() + limits.of(group.id()).retryMs());
+        return new ShareErrands<>(Leave.GRANTED, questions);
+    }
+
+    private List<GroupRecord> changed(ShareGroup group, SharedTopics now) {
+        return now.equals(group.topics())
+                ? List.of() : List.of(ShareGroupRecords.topics(group.id(), now.value(topics)));
+    }
+
+    private Decision<GroupRecord, ShareErrands<Leave>> notFound(String id) {
+        return refuse(Errors.GROUP_ID_NOT_FOUND, ShareMembers.missing(id, groups.get(id)));
+    }
+
+    private static Decision<GroupRecord, ShareErrands<Leave>> notEmpty(String id) {
+        return refuse(Errors.NON_EMPTY_GROUP, "Group " + id + " has members: stop them first.");
+    }
+
+    private static Decision<GroupRecord, ShareErrands<Leave>> refuse(short error, String why) {
+        return Decision.answer(ShareErrands.none(new Leave(error, why)));
+    }
+}

@@ -1,0 +1,205 @@
+package moldau.state.group.streams;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.state.Decision;
+import moldau.state.Machine;
+import moldau.state.group.common.Alarms;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Topics;
+import moldau.state.streams.GroupStatus;
+import moldau.state.streams.GroupTask;
+import moldau.state.streams.StickyTasks;
+import moldau.state.streams.TaskRoles;
+import moldau.state.streams.TaskStanding;
+import moldau.state.streams.TopologyLayout;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
+import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
+import moldau.wire.record.StreamsGroupMemberMetadataValue;
+import moldau.wire.record.StreamsGroupMetadataValue;
+import moldau.wire.record.StreamsGroupMetadataValue.LastAssignmentConfig;
+import moldau.wire.record.StreamsGroupTargetAssignmentMetadataValue;
+
+/// What follows from the heartbeat of a member that its streams group knows.
+///
+/// ```
+///   group epoch ──────────► target assignment ──────► the member's next step ──► answer
+///   up if topics or         if the group is ahead     what it may run, what      tasks, statuses,
+///   settings have changed   of it, and it is time     it has to give up          endpoints
+/// ```
+public final class StreamsAssignments {
+    /// The one setting that assignments depend on, as the group's record names it.
+    private static final String STANDBYS = "num.standby.replicas";
+    /// Members that wait for something ask so often, and not after a whole interval.
+    private static final int SOON_MS = 100;
+    /// Members are told to report offsets, and of tags that they lack, since.
+    private static final int REPORTS_SINCE = 1;
+
+    private final Topics topics;
+    private final Alarms alarms;
+    private long count;
+
+    public StreamsAssignments(Topics topics, Alarms alarms) {
+        this.topics = topics;
+        this.alarms = alarms;
+    }
+
+    /// How many assignments have been made.
+    public long count() {
+        return count;
+    }
+
+    /// The group's record for these topics and settings, in its present epoch.
+    static StreamsGroupMetadataValue head(
+            StreamsGroup group, TopologyLayout layout, long digest, StreamsLimits limits) {
+        return group.head().withMetadataHash(digest)
+                .withValidatedTopologyEpoch(layout.isReady() ? layout.topology().epoch() : -1)
+                .withLastAssignmentConfigs(
+                        List.of(new LastAssignmentConfig(STANDBYS, Integer.toString(limits.standbys()))));
+    }
+
+    Decision<GroupRecord, StreamsAnswer> follow(StreamsGroup group, StreamsBeat beat) {
+        heard(group, beat);
+        TopologyLayout layout = group.layout(topics);
+        var records = new ArrayList<GroupRecord>();
+        int epoch = group.epoch();
+        StreamsGroupMetadataValue head = head(group, layout, group.digest(topics), beat.limits());
+        if (!head.equals(group.head())) {
+            records.add(StreamsGroupRecords.head(group.id(), head.withEpoch(++epoch)));
+            group.changedMs = beat.caller().nowMs();
+        }
+        long pauseMs = epoch > group.targetEpoch() ? pauseMs(group, beat) : 0;
+        if (epoch > group.targetEpoch() && pauseMs == 0) {
+            assign(group, layout, beat.limits().standbys(), records);
+            count++;
+            records.add(StreamsGroupRecords.targetHead(group.id(),
+                    new StreamsGroupTargetAssignmentMetadataValue(epoch, beat.caller().wallMs())));
+        }
+        return Decision.first(records, () -> step(group, beat, pauseMs));
+    }
+
+    private void heard(StreamsGroup group, StreamsBeat beat) {
+        StreamsGroup.Presence presence = group.presence(beat.member());
+        presence.sessionEndMs = beat.caller().nowMs() + beat.limits().sessionTimeoutMs();
+        alarms.watch(group, presence.sessionEndMs);
+        if (beat.request().activeTasks() != null) presence.claimed = beat.owned();
+        if (beat.request().taskOffsets() != null) presence.offsets = beat.request().taskOffsets();
+        if (beat.request().taskEndOffsets() != null) presence.endOffsets = beat.request().taskEndOffsets();
+        if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
+    }
+
+    /// How long the next assignment has to wait. Where nobody has tasks, nobody is disturbed by one.
+    private static long pauseMs(StreamsGroup group, StreamsBeat beat) {
+        if (beat.caller().nowMs() < group.gathersUntilMs) return group.gathersUntilMs - beat.caller().nowMs();
+        long sinceMs = beat.caller().wallMs() - group.targetWallMs();
+        return sinceMs < 0 || group.isIdle() ? 0 : Math.max(0, beat.limits().assignmentIntervalMs() - sinceMs);
+    }
+
+    private static void assign(StreamsGroup group, TopologyLayout layout, int standbys, List<GroupRecord> records) {
+        var candidates = new TreeMap<String, StickyTasks.Candidate>();
+        group.members().forEach((id, member) -> {
+            if (isStale(group, member)) return;
+            var offsets = new HashMap<GroupTask, Long>();
+            for (var each : group.presence(id).offsets) {
+                offsets.put(new GroupTask(each.subtopologyId(), each.partition()), each.offset());
+            }
+            candidates.put(id, new StickyTasks.Candidate(member.processId(), group.target(id), offsets));
+        });
+        var targets = StickyTasks.assign(candidates, layout.tasks(), standbys);
+        for (String each : group.members().keySet()) {
+            TaskRoles target = targets.getOrDefault(each, TaskRoles.NONE);
+            if (!target.equals(group.target(each))) records.add(StreamsGroupRecords.target(group.id(), each, target));
+        }
+    }
+
+    private static boolean isStale(StreamsGroup group, StreamsGroupMemberMetadataValue member) {
+        return member.topologyEpoch() < group.topology().epoch();
+    }
+
+    private Decision<GroupRecord, StreamsAnswer> step(StreamsGroup group, StreamsBeat beat, long pauseMs) {
+        String member = beat.member();
+        TaskStanding before = group.standing(member);
+        TaskStanding now = before.hasReached(group.targetEpoch()) ? before
+                : before.towards(group.target(member), group.targetEpoch(), beat.owned(), group.others(member));
+        if (now.equals(before)) return Decision.answer(answer(group, beat, before, pauseMs));
+        return Decision.first(List.of(StreamsGroupRecords.standing(group.id(), member, now)), () -> {
+            StreamsGroup.Presence presence = group.presence(member);
+            presence.revokeEndMs = now.phase() != TaskStanding.Phase.UNREVOKED ? Machine.NEVER
+                    : beat.caller().nowMs() + Math.max(0, group.members().get(member).rebalanceTimeoutMs());
+            alarms.watch(group, presence.endMs());
+            return Decision.answer(answer(group, beat, before, pauseMs));
+        });
+    }
+
+    private StreamsAnswer answer(StreamsGroup group, StreamsBeat beat, TaskStanding before, long pauseMs) {
+        TopologyLayout layout = group.layout(topics);
+        TaskStanding now = group.standing(beat.member());
+        var answer = StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member()).withMemberEpoch(now.epoch())
+                .withHeartbeatIntervalMs(intervalMs(group, beat, layout, pauseMs))
+                .withStatus(statuses(group, beat, layout, pauseMs));
+        if (beat.caller().version() >= REPORTS_SINCE) {
+            answer = answer.withTaskOffsetIntervalMs(beat.limits().taskOffsetIntervalMs())
+                    .withAcceptableRecoveryLag(beat.limits().acceptableLag());
+        }
+        // Who is in an earlier epoch, or is slow to claim the tasks that it was told, may have missed an answer.
+        StreamsGroup.Presence presence = group.presence(beat.member());
+        boolean isBehind = presence.claimed != null && !presence.claimed.equals(now.assigned())
+                && beat.caller().nowMs() >= presence.remindMs;
+        if (beat.joins() || !now.assigned().equals(before.assigned()) || beat.request().memberEpoch() != before.epoch()
+                || isBehind) {
+            presence.remindMs = beat.caller().nowMs() + beat.limits().heartbeatIntervalMs();
+            answer = answer.withActiveTasks(rows(now.assigned().active()))
+                    .withStandbyTasks(rows(now.assigned().standby())).withWarmupTasks(rows(now.assigned().warmup()));
+        }
+        StreamsGroup.Directory endpoints = group.endpoints(topics);
+        boolean isNews = endpoints.epoch() != beat.request().endpointInformationEpoch()
+                || beat.joins() && !endpoints.rows().isEmpty();
+        return new StreamsAnswer(answer.withEndpointInformationEpoch(endpoints.epoch())
+                .withPartitionsByUserEndpoint(isNews ? endpoints.rows() : null), layout.missing());
+    }
+
+    private static List<StreamsGroupHeartbeatResponse.Tasks> rows(Set<GroupTask> tasks) {
+        return GroupTask.rows(tasks, StreamsGroupHeartbeatResponse.Tasks::new);
+    }
+
+    /// Who waits for tasks asks soon; if they are long in coming, less and less often. Applications give up on missing
+    /// source topics after two intervals, so those stay as they are.
+    private static int intervalMs(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {
+        boolean waits = !layout.missing().isEmpty()
+                || group.standing(beat.member()).phase() == TaskStanding.Phase.UNRELEASED;
+        long waitMs = GroupStatus.MISSING_SOURCE_TOPICS.is(layout.obstacle()) ? Long.MAX_VALUE
+                : pauseMs > 0 ? pauseMs
+                : waits ? (beat.caller().nowMs() - group.changedMs) / 4
+                : Long.MAX_VALUE;
+        return (int) Math.min(beat.limits().heartbeatIntervalMs(), Math.max(SOON_MS, waitMs));
+    }
+
+    private static List<Status> statuses(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {
+        var all = new ArrayList<Status>(0);
+        StreamsGroupMemberMetadataValue member = group.members().get(beat.member());
+        if (isStale(group, member)) {
+            all.add(GroupStatus.STALE_TOPOLOGY.because("The member's topology is of epoch " + member.topologyEpoch()
+                    + " and the group's of " + group.topology().epoch() + ", so it gets no tasks."));
+        }
+        if (!layout.isReady()) all.add(layout.obstacle());
+        if (pauseMs > 0) {
+            all.add(GroupStatus.ASSIGNMENT_DELAYED.because("Tasks are given out after the group's "
+                    + (beat.caller().nowMs() < group.gathersUntilMs
+                            ? "initial rebalance delay." : "assignment interval.")));
+        }
+        if (group.stoppedBy != null) {
+            all.add(GroupStatus.SHUTDOWN_APPLICATION.because(
+                    "Member " + group.stoppedBy + " has failed and asks all instances to stop."));
+        }
+        List<String> lacking = beat.limits().tags().stream()
+                .filter(tag -> member.clientTags().stream().noneMatch(each -> each.key().equals(tag))).toList();
+        if (!lacking.isEmpty() && beat.caller().version() >= REPORTS_SINCE) {
+            all.add(GroupStatus.MISSING_CLIENT_TAGS.because("The group's streams.rack.aware.assignment.tags name tags"
+                    + " that this instance does not set with client.tag.*: " + String.join(", ", lacking) + "."));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,79 @@
+package moldau.state.group.streams;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import moldau.state.group.common.Caller;
+import moldau.state.streams.GroupTask;
+import moldau.state.streams.TaskRoles;
+import moldau.state.streams.TaskStanding;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatRequest.Tasks;
+import moldau.wire.record.StreamsGroupMemberMetadataValue;
+import moldau.wire.record.StreamsGroupMemberMetadataValue.ClientTag;
+
+/// One heartbeat of a member of a streams group, and what it says.
+record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsLimits limits) {
+    String member() {
+        return request.memberId();
+    }
+
+    boolean joins() {
+        return request.memberEpoch() == TaskStanding.JOINS;
+    }
+
+    /// The tasks that the member says it has; null if it does not say.
+    TaskRoles owned() {
+        return request.activeTasks() == null ? null : new TaskRoles(
+                tasks(request.activeTasks()), tasks(request.standbyTasks()), tasks(request.warmupTasks()));
+    }
+
+    private static Set<GroupTask> tasks(List<Tasks> rows) {
+        return GroupTask.of(rows, Tasks::subtopologyId, Tasks::partitions);
+    }
+
+    /// What the member says of itself. What it leaves out is as before, unless it joins.
+    ///
+    /// @param before null if it is new
+    StreamsGroupMemberMetadataValue profile(StreamsGroupMemberMetadataValue before) {
+        var it = (before == null ? StreamsGroupMemberMetadataValue.DEFAULT.withProcessId(member()) : before)
+                .withClientId(caller.clientId()).withClientHost(caller.host());
+        if (joins()) it = it.withTopologyEpoch(request.topology().epoch()).withUserEndpoint(null);
+        if (before == null) it = it.withInstanceId(request.instanceId()).withRackId(null);
+        if (request.rackId() != null) it = it.withRackId(request.rackId());
+        if (request.rebalanceTimeoutMs() >= 0) it = it.withRebalanceTimeoutMs(request.rebalanceTimeoutMs());
+        if (request.processId() != null) it = it.withProcessId(request.processId());
+        if (request.userEndpoint() != null) {
+            it = it.withUserEndpoint(new StreamsGroupMemberMetadataValue.Endpoint(
+                    request.userEndpoint().host(), request.userEndpoint().port()));
+        }
+        return request.clientTags() == null ? it : it.withClientTags(request.clientTags().stream()
+                .map(each -> new ClientTag(each.key(), each.value())).sorted(Comparator.comparing(ClientTag::key))
+                .toList());
+    }
+
+    /// What is wrong with it whatever the group is like; empty if nothing is.
+    String complaint() {
+        int epoch = request.memberEpoch();
+        if (member().isBlank()) return "A member needs an id.";
+        if (request.groupId().isBlank()) return "A streams group needs an id.";
+        if (request.instanceId() != null && request.instanceId().isBlank()) {
+            return "An instance id has characters, or is left out.";
+        }
+        if (request.rackId() != null && request.rackId().isBlank()) return "A rack has a name, or is left out.";
+        if (epoch < TaskStanding.IS_AWAY) return "There is no member epoch " + epoch + ".";
+        if (epoch == TaskStanding.IS_AWAY && request.instanceId() == null) {
+            return "Only a member with an instance id can leave for a while.";
+        }
+        long lists = Stream.of(request.activeTasks(), request.standbyTasks(), request.warmupTasks())
+                .filter(each -> each != null).count();
+        if (lists != 0 && lists != 3) return "Active, standby and warm-up tasks are told together, or not at all.";
+        if (!joins()) return request.topology() == null ? "" : "A topology is told on joining only.";
+        if (request.rebalanceTimeoutMs() < 0) return "A member that joins has to tell its rebalance timeout.";
+        if (lists == 0 || !owned().isEmpty()) return "A member that joins has to tell that it has no tasks.";
+        if (request.topology() == null) return "A member that joins has to tell its topology.";
+        return request.topology().subtopologies().stream().allMatch(each -> each.sourceTopicRegex().isEmpty())
+                ? "" : "A streams group reads topics by name: patterns need group.protocol=classic.";
+    }
+}

@@ -1,0 +1,222 @@
+package moldau.state.group.streams;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.state.Decision;
+import moldau.state.Machine;
+import moldau.state.group.classic.ClassicGroup;
+import moldau.state.group.common.Caller;
+import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Groups;
+import moldau.state.group.common.TopicDigest;
+import moldau.state.group.common.Topics;
+import moldau.state.group.common.Turn;
+import moldau.state.streams.GroupTask;
+import moldau.state.streams.GroupTopology;
+import moldau.state.streams.TaskRoles;
+import moldau.state.streams.TaskStanding;
+import moldau.state.streams.TopologyLayout;
+import moldau.wire.Errors;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
+import moldau.wire.record.StreamsGroupMemberMetadataValue;
+
+/// Who is in a streams group (KIP-1071): members join, stay and leave by heartbeats, or are taken out when they keep
+/// the others waiting. What they are given is up to [StreamsAssignments].
+public final class StreamsMembers {
+    private final StreamsLimits.OfGroup limits;
+    private final Groups groups;
+    private final Topics topics;
+    private final StreamsAssignments assignments;
+
+    public StreamsMembers(StreamsLimits.OfGroup limits, Groups groups, Topics topics, StreamsAssignments assignments) {
+        this.limits = limits;
+        this.groups = groups;
+        this.topics = topics;
+        this.assignments = assignments;
+    }
+
+    public Decision<GroupRecord, StreamsAnswer> heartbeat(Caller caller, StreamsGroupHeartbeatRequest request) {
+        String id = request.groupId();
+        var beat = new StreamsBeat(caller, request, limits.of(id));
+        String complaint = beat.complaint();
+        if (!complaint.isEmpty()) return refuse(Errors.INVALID_REQUEST, complaint);
+        return switch (groups.get(id)) {
+            case StreamsGroup group -> beat.joins() ? join(group, beat, List.of()) : stay(group, beat);
+            // An application that comes from the classic protocol keeps its offsets.
+            case ClassicGroup group when group.isEmpty() && beat.joins() ->
+                    join(new StreamsGroup(id), beat, group.tombstones());
+            case null -> beat.joins()
+                    ? join(new StreamsGroup(id), beat, List.of())
+                    : refuse(Errors.GROUP_ID_NOT_FOUND, StreamsDescriptions.missing(id, null));
+            case Group other -> refuse(Errors.GROUP_ID_NOT_FOUND, StreamsDescriptions.missing(id, other));
+        };
+    }
+
+    /// @param first what has to be written before the group's own records
+    private Decision<GroupRecord, StreamsAnswer> join(StreamsGroup group, StreamsBeat beat, List<GroupRecord> first) {
+        GroupTopology topology = GroupTopology.of(beat.request().topology());
+        String fault = topology.fault();
+        if (!fault.isEmpty()) return refuse(Errors.STREAMS_INVALID_TOPOLOGY, fault);
+        String instance = beat.request().instanceId();
+        String predecessor = instance == null ? null : group.memberOf(instance);
+        boolean isKnown = group.members().containsKey(beat.member());
+        if (predecessor != null && !predecessor.equals(beat.member())
+                && (isKnown || group.standing(predecessor).epoch() != TaskStanding.IS_AWAY)) {
+            return refuse(Errors.UNRELEASED_INSTANCE_ID, "Instance id " + instance + " belongs to member "
+                    + predecessor + " until that leaves or its session ends.");
+        }
+        if (!isKnown && predecessor == null && group.members().size() >= beat.limits().membersMax()) {
+            return refuse(Errors.GROUP_MAX_SIZE_REACHED, "The group has " + beat.limits().membersMax()
+                    + " members, as many as group.streams.max.size allows.");
+        }
+        boolean isDeserted = group.isDeserted();
+        boolean isOther = group.topology() == GroupTopology.NONE || !topology.isSameAs(group.topology());
+        if (isOther && !isDeserted && topology.epoch() >= group.topology().epoch()) {
+            return refuse(Errors.INVALID_REQUEST, "The members of group " + group.id() + " run another topology."
+                    + " Stop them all; as soon as the group is empty it takes the new one.");
+        }
+
+        var records = new ArrayList<>(first);
+        StreamsGroupMemberMetadataValue before = null;
+        if (isOther && isDeserted) {
+            // What members that are away had were tasks of the old topology.
+            for (String each : group.members().keySet()) records.addAll(StreamsGroupRecords.noMember(group.id(), each));
+            records.add(StreamsGroupRecords.topology(group.id(), topology.value()));
+        } else {
+            before = group.members().get(predecessor == null ? beat.member() : predecessor);
+        }
+        StreamsGroupMemberMetadataValue profile = beat.profile(before);
+        if (before != null && predecessor != null && group.standing(predecessor).epoch() == TaskStanding.IS_AWAY) {
+            records.addAll(StreamsGroupRecords.noMember(group.id(), predecessor));
+            records.add(StreamsGroupRecords.member(group.id(), beat.member(), profile));
+            records.add(StreamsGroupRecords.target(group.id(), beat.member(), group.target(predecessor)));
+            records.add(StreamsGroupRecords.standing(
+                    group.id(), beat.member(), group.standing(predecessor).inherited()));
+        } else if (!profile.equals(before)) {
+            records.add(StreamsGroupRecords.member(group.id(), beat.member(), profile));
+        }
+        if (changesTargets(before, profile)) {
+            records.add(nextEpoch(group, isOther && isDeserted ? topology : group.topology(), beat));
+        }
+        boolean wasEmpty = group.isEmpty();
+        return Decision.first(records, () -> {
+            var joined = (StreamsGroup) groups.get(group.id());
+            if (isDeserted) joined.stoppedBy = null;
+            if (wasEmpty) joined.gathersUntilMs = beat.caller().nowMs() + beat.limits().initialDelayMs();
+            joined.changedMs = beat.caller().nowMs();
+            return assignments.follow(joined, beat);
+        });
+    }
+
+    /// Whether the assignor would see a difference.
+    private static boolean changesTargets(StreamsGroupMemberMetadataValue before, StreamsGroupMemberMetadataValue now) {
+        return before == null || !before.processId().equals(now.processId())
+                || before.topologyEpoch() != now.topologyEpoch();
+    }
+
+    private GroupRecord nextEpoch(StreamsGroup group, GroupTopology topology, StreamsBeat beat) {
+        return StreamsGroupRecords.head(group.id(), StreamsAssignments.head(group,
+                TopologyLayout.of(topology, topics::partitionCount), TopicDigest.of(topology.neededTopics(), topics),
+                beat.limits()).withEpoch(group.epoch() + 1));
+    }
+
+    private Decision<GroupRecord, StreamsAnswer> stay(StreamsGroup group, StreamsBeat beat) {
+        String instance = beat.request().instanceId();
+        String holder = instance == null ? null : group.memberOf(instance);
+        if (holder != null && !holder.equals(beat.member())) {
+            return refuse(Errors.FENCED_INSTANCE_ID, "Instance id " + instance + " has gone to member " + holder + ".");
+        }
+        StreamsGroupMemberMetadataValue before = group.members().get(beat.member());
+        if (before == null || instance != null && holder == null) {
+            return refuse(Errors.UNKNOWN_MEMBER_ID,
+                    "Member " + beat.member() + " is not a member of group " + group.id() + ".");
+        }
+        int epoch = beat.request().memberEpoch();
+        if (epoch < 0) return leave(group, beat);
+        TaskStanding standing = group.standing(beat.member());
+        TaskRoles owned = beat.owned();
+        // The answer that told the new epoch may have been lost on its way.
+        boolean hasMissedOne = epoch < standing.epoch() && epoch == standing.previousEpoch()
+                && owned != null && standing.assigned().all().containsAll(owned.all());
+        if (epoch != standing.epoch() && !hasMissedOne || standing.phase() == TaskStanding.Phase.UNKNOWN) {
+            return refuse(Errors.FENCED_MEMBER_EPOCH, "The member is in epoch " + standing.epoch() + ", not " + epoch
+                    + ": it has to give up its tasks and join again.");
+        }
+        GroupTask strange = owned == null ? null : strangeTask(group, standing, owned);
+        if (strange != null) return refuse(Errors.INVALID_REQUEST, "The group's topology has no task " + strange + ".");
+
+        var records = new ArrayList<GroupRecord>();
+        StreamsGroupMemberMetadataValue profile = beat.profile(before);
+        if (!profile.equals(before)) records.add(StreamsGroupRecords.member(group.id(), beat.member(), profile));
+        if (changesTargets(before, profile)) records.add(nextEpoch(group, group.topology(), beat));
+        return Decision.first(records, () -> assignments.follow(group, beat));
+    }
+
+    /// One that the member claims and cannot have; null if there is none. A topic may have been made anew with
+    /// fewer partitions, so what the member was given counts, too.
+    private GroupTask strangeTask(StreamsGroup group, TaskStanding standing, TaskRoles owned) {
+        TopologyLayout layout = group.layout(topics);
+        var claimed = owned.all();
+        claimed.removeAll(standing.assigned().all());
+        claimed.removeAll(standing.revoking().all());
+        if (claimed.isEmpty() || !layout.isReady()) return null;
+        claimed.removeAll(layout.tasks().keySet());
+        return claimed.stream().sorted().findFirst().orElse(null);
+    }
+
+    private Decision<GroupRecord, StreamsAnswer> leave(StreamsGroup group, StreamsBeat beat) {
+        if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
+        var answer = new StreamsAnswer(StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
+                .withMemberEpoch(beat.request().memberEpoch()).withStatus(List.of()), List.of());
+        if (beat.request().memberEpoch() == TaskStanding.LEAVES) {
+            return Decision.of(without(group, List.of(beat.member()), beat.caller().nowMs()), answer);
+        }
+        TaskStanding away = group.standing(beat.member()).away();
+        return Decision.first(List.of(StreamsGroupRecords.standing(group.id(), beat.member(), away)), () -> {
+            group.presence(beat.member()).revokeEndMs = Machine.NEVER;
+            return Decision.answer(answer);
+        });
+    }
+
+    /// The others' targets change at their next heartbeat.
+    private static List<GroupRecord> without(StreamsGroup group, List<String> leaving, long nowMs) {
+        var records = new ArrayList<GroupRecord>();
+        for (String each : leaving) records.addAll(StreamsGroupRecords.noMember(group.id(), each));
+        records.add(StreamsGroupRecords.head(group.id(), group.head().withEpoch(group.epoch() + 1)));
+        group.changedMs = nowMs;
+        return records;
+    }
+
+    /// Every member found in the log has one session timeout to show that it lives.
+    public void activate(StreamsGroup group, long nowMs) {
+        group.changedMs = nowMs;
+        group.topicsChanged();
+        group.members().forEach((id, member) -> {
+            group.presence(id).sessionEndMs = nowMs + limits.of(group.id()).sessionTimeoutMs();
+            if (group.standing(id).phase() == TaskStanding.Phase.UNREVOKED) {
+                group.presence(id).revokeEndMs = nowMs + Math.max(0, member.rebalanceTimeoutMs());
+            }
+        });
+    }
+
+    /// Takes out the members that have been silent for too long, or have not given up tasks in time.
+    public void tick(StreamsGroup group, Turn turn) {
+        List<String> late = group.members().keySet().stream()
+                .filter(each -> group.presence(each).endMs() <= turn.nowMs).toList();
+        if (late.isEmpty()) return;
+        // In case the records cannot be written.
+        for (String each : late) {
+            StreamsGroup.Presence presence = group.presence(each);
+            presence.sessionEndMs = Math.max(presence.sessionEndMs, turn.nowMs + GroupLimits.RETRY_MS);
+            presence.revokeEndMs = Math.max(presence.revokeEndMs, turn.nowMs + GroupLimits.RETRY_MS);
+        }
+        without(group, late, turn.nowMs).forEach(turn::write);
+    }
+
+    private static Decision<GroupRecord, StreamsAnswer> refuse(short error, String why) {
+        return Decision.answer(new StreamsAnswer(StreamsAnswer.refusal(error, why), List.of()));
+    }
+}
