@@ -190,6 +190,7 @@ final class HostedShare {
         var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
         Delivery delivery =
                 new DeliveryReader(partition, acquisition, terms.committedOnly(), traits).read(bytesMax, isFirst);
+        for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery;
     }

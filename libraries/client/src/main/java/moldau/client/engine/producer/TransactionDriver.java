@@ -2,6 +2,7 @@ package moldau.client.engine.producer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -66,7 +67,8 @@ public final class TransactionDriver {
     }
 
     public void sendOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
-        Map<TopicPartition, OffsetAndMetadata> kept = Map.copyOf(offsets);
+        // Sorted, so that the same call sends the same request in every process.
+        Map<TopicPartition, OffsetAndMetadata> kept = new TreeMap<>(Map.copyOf(offsets));
         call(() -> machine.sendOffsets(kept, group), blockMs);
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
+import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -98,8 +99,13 @@ public final class ShareWorker<R> {
     /// @param beforeWait may throw to end a poll or a commit
     /// @throws IllegalArgumentException naming all settings that are wrong
     public ShareWorker(Map<String, String> texts, DeliveryShape<R> shape, Runnable beforeWait) {
+        this(null, texts, shape, beforeWait);
+    }
+
+    /// As above, in a world that is lent, such as a simulated one. A [#poll] without a timeout does not block there.
+    public ShareWorker(World lent, Map<String, String> texts, DeliveryShape<R> shape, Runnable beforeWait) {
         Settings settings = Settings.parse(ConsumerSettings.TABLE, texts).orThrow();
-        this.links = Links.of(settings, settings.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
+        this.links = Links.of(lent, settings, settings.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
         this.context = new ConsumerContext(links,
                 new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS)),
                 new ConsumerInbox(), settings, ConsumerObserver.NONE);
