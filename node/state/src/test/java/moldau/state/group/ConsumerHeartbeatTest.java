@@ -90,8 +90,7 @@ final class ConsumerHeartbeatTest {
         ConsumerGroupHeartbeatResponse fenced = m1.ask(m1.request().withMemberEpoch(3));
 
         assertEquals(Errors.FENCED_MEMBER_EPOCH, fenced.errorCode());
-        assertEquals("The consumer group member has a greater member epoch (3) than the one known by the "
-                + "group coordinator (2). The member must abandon all its partitions and rejoin.",
+        assertEquals("The member is in epoch 2, not 3. It has to give up its assignment and join again.",
                 fenced.errorMessage());
     }
 
@@ -156,19 +155,21 @@ final class ConsumerHeartbeatTest {
 
     @Test
     void aHeartbeatThatMakesNoSenseIsRefusedAndChangesNothing() {
-        invalid("GroupId can't be empty.", m1.joining("orders").withGroupId(""));
-        invalid("InstanceId can't be empty.", m1.joining("orders").withInstanceId(""));
-        invalid("RackId can't be empty.", m1.joining("orders").withRackId(""));
-        invalid("RebalanceTimeoutMs must be provided in first request.",
+        invalid("The group id is empty.", m1.joining("orders").withGroupId(""));
+        invalid("The instance id is empty. Set group.instance.id to a name, or leave it out.",
+                m1.joining("orders").withInstanceId(""));
+        invalid("The rack id is empty. Set client.rack to a name, or leave it out.",
+                m1.joining("orders").withRackId(""));
+        invalid("A member that joins has to send its rebalance timeout.",
                 m1.joining("orders").withRebalanceTimeoutMs(-1));
-        invalid("TopicPartitions must be empty when (re-)joining.",
+        invalid("A member that joins has to send an empty list of partitions.",
                 m1.joining("orders").withTopicPartitions(null));
-        invalid("TopicPartitions must be empty when (re-)joining.",
+        invalid("A member that joins has to send an empty list of partitions.",
                 m1.joining("orders").withTopicPartitions(m1.owned("orders-0")));
-        invalid("Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.",
+        invalid("A member that joins has to name its topics or a regular expression.",
                 m1.joining().withSubscribedTopicNames(null));
-        invalid("InstanceId can't be null.", m1.request().withMemberEpoch(-2));
-        invalid("MemberEpoch is invalid.", m1.request().withMemberEpoch(-3));
+        invalid("Only a member with an instance id can leave temporarily.", m1.request().withMemberEpoch(-2));
+        invalid("There is no member epoch -3.", m1.request().withMemberEpoch(-3));
 
         assertEquals(0, stage.log.endOffset());
     }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import moldau.state.group.common.Heartbeat;
 import moldau.state.group.consumer.ConsumerLimits;
-import moldau.state.group.consumer.ConsumerMember;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
@@ -107,11 +107,11 @@ final class Player {
     }
 
     ConsumerGroupHeartbeatResponse leave() {
-        return ask(request().withMemberEpoch(ConsumerMember.LEAVES));
+        return ask(request().withMemberEpoch(Heartbeat.LEAVES));
     }
 
     ConsumerGroupHeartbeatResponse goAway() {
-        return ask(request().withMemberEpoch(ConsumerMember.LEAVES_FOR_A_WHILE));
+        return ask(request().withMemberEpoch(Heartbeat.LEAVES_FOR_A_WHILE));
     }
 
     /// The error of a heartbeat; what it brings is not taken to heart.

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.sim.Choices;
-import moldau.state.group.consumer.ConsumerMember;
+import moldau.state.group.common.Heartbeat;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
@@ -72,7 +72,7 @@ final class SimulatedConsumer {
     }
 
     void leave() {
-        int parting = isStatic ? ConsumerMember.LEAVES_FOR_A_WHILE : ConsumerMember.LEAVES;
+        int parting = isStatic ? Heartbeat.LEAVES_FOR_A_WHILE : Heartbeat.LEAVES;
         if (epoch > 0) beat(request().withMemberEpoch(parting));
         live();
     }

@@ -54,8 +54,8 @@ final class StaticConsumersTest {
 
         var refused = second.ask(second.joining("orders"));
         assertEquals(Errors.UNRELEASED_INSTANCE_ID, refused.errorCode());
-        assertEquals("Static member m2 with instance id i1 cannot join the group because the instance id "
-                + "is owned by m1 member.", refused.errorMessage());
+        assertEquals("Instance id i1 belongs to member m1 until that member leaves or its session ends.",
+                refused.errorMessage());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package moldau.trials.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -21,6 +22,8 @@ final class Answers {
     private static final long EARLIEST_MS = 1_600_000_000_000L;
     /// Of these, order is what they say.
     private static final Set<String> ORDERED = Set.of("supportedProtocols", "protocols");
+    /// The error codes of refused heartbeats that Moldau explains in its own words. Both sides must send a message.
+    private static final Set<Integer> OWN_WORDS = Set.of(25, 42, 81, 82, 110, 111);
 
     private final Names names;
 
@@ -34,6 +37,9 @@ final class Answers {
         if (json.path("errorCode").asInt() == 0) {
             if (json.has("memberEpoch")) names.isEpoch(json.get("memberId").asText(), json.get("memberEpoch").asInt());
             if (json.has("generationId")) names.isEpoch(json.get("memberId").asText(), json.get("generationId").asInt());
+        }
+        if (OWN_WORDS.contains(json.path("errorCode").asInt()) && json.hasNonNull("errorMessage")) {
+            ((ObjectNode) json).put("errorMessage", "TEXT");
         }
         List<String> lines = lines(json, json(blank(answer), request.version()));
         if (request.prefix().isEmpty()) return lines;

@@ -13,6 +13,7 @@ import moldau.state.Decision;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Heartbeat;
 
 /// A consumer group as one decision would have it, and the records that make it so.
 ///
@@ -174,7 +175,7 @@ final class ConsumerDraft {
         }
         ConsumerMember.Standing was = old.standing();
         var successor = new ConsumerMember(successorId, old.profile(), new ConsumerMember.Standing(
-                ConsumerMember.JOINS, 0, was.state(), was.held(), was.revoking()));
+                Heartbeat.JOINS, 0, was.state(), was.held(), was.revoking()));
         replace(old, successor);
         return successor;
     }

@@ -8,6 +8,8 @@ import moldau.state.group.common.Caller;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
@@ -37,24 +39,14 @@ public final class ConsumerFences {
                     : "Group " + id + " is not a consumer group.");
         }
         ConsumerMember member = group.member(request.memberId());
-        if (request.instanceId() != null) {
-            String current = group.memberOf(request.instanceId());
-            if (current == null) {
-                return refuse(Errors.UNKNOWN_MEMBER_ID,
-                        "Instance id " + request.instanceId() + " is unknown.");
-            }
-            if (!current.equals(request.memberId())) {
-                return refuse(Errors.FENCED_INSTANCE_ID,
-                        ConsumerHeartbeats.fenced(request, current));
-            }
-        } else if (member == null) {
-            return refuse(Errors.UNKNOWN_MEMBER_ID,
-                    "Member " + request.memberId() + " is not a member of group " + id + ".");
-        }
+        Heartbeat sender = HeartbeatChecks.sender(request);
+        Refusal refusal = request.instanceId() != null ? sender.checkInstance(group.memberOf(request.instanceId()))
+                : member == null ? sender.unknownMember() : null;
+        if (refusal != null) return ConsumerHeartbeats.refuse(refusal);
         ConsumerGroupHeartbeatResponse answer = ConsumerGroupHeartbeatResponse.DEFAULT
                 .withMemberId(request.memberId())
                 .withMemberEpoch(request.memberEpoch());
-        if (request.memberEpoch() == ConsumerMember.LEAVES_FOR_A_WHILE) {
+        if (request.memberEpoch() == Heartbeat.LEAVES_FOR_A_WHILE) {
             return goAway(group, member, answer);
         }
         return remove(group, List.of(member), caller, answer);
@@ -70,7 +62,7 @@ public final class ConsumerFences {
             ConsumerGroup group, ConsumerMember member, ConsumerGroupHeartbeatResponse answer) {
         ConsumerMember.Standing now = member.standing();
         var away = new ConsumerMember.Standing(
-                ConsumerMember.LEAVES_FOR_A_WHILE,
+                Heartbeat.LEAVES_FOR_A_WHILE,
                 now.previousEpoch(),
                 now.state(),
                 now.held().sinceLongAgo(),

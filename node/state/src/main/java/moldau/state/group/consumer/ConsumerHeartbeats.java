@@ -13,6 +13,8 @@ import moldau.state.group.common.Caller;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.Turn;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -51,8 +53,12 @@ public final class ConsumerHeartbeats {
     /// One heartbeat on its way.
     private record Beat(
             Caller caller, ConsumerGroupHeartbeatRequest request, ConsumerLimits limits) {
+        Heartbeat sender() {
+            return HeartbeatChecks.sender(request);
+        }
+
         boolean joins() {
-            return request.memberEpoch() == ConsumerMember.JOINS;
+            return request.memberEpoch() == Heartbeat.JOINS;
         }
 
         /// It tells everything: it joins, or does not know what became of its last request.
@@ -72,18 +78,17 @@ public final class ConsumerHeartbeats {
     }
 
     /// Who asks, as far as the group knows, or why it may not.
-    private record Found(ConsumerMember member, ConsumerGroupHeartbeatResponse refusal) {
-        static Found refused(short error, String message) {
-            return new Found(null, Answers.heartbeat(error, message));
+    private record Found(ConsumerMember member, Refusal refusal) {
+        static Found refused(Refusal refusal) {
+            return new Found(null, refusal);
         }
     }
 
     public Decision<GroupRecord, ConsumerGroupHeartbeatResponse> heartbeat(
             Caller caller, ConsumerGroupHeartbeatRequest request) {
         var beat = new Beat(caller, request, limits.of(request.groupId()));
-        ConsumerGroupHeartbeatResponse refusal =
-                HeartbeatChecks.check(request, caller.version(), beat.limits.assignors());
-        if (refusal != null) return Decision.answer(refusal);
+        Refusal refusal = HeartbeatChecks.check(request, caller.version(), beat.limits.assignors());
+        if (refusal != null) return refuse(refusal);
         if (request.memberEpoch() < 0) return fences.leave(caller, request);
         String id = request.groupId();
         return switch (groups.get(id)) {
@@ -102,6 +107,10 @@ public final class ConsumerHeartbeats {
         return Decision.answer(Answers.heartbeat(error, message));
     }
 
+    static Decision<GroupRecord, ConsumerGroupHeartbeatResponse> refuse(Refusal refusal) {
+        return refuse(refusal.error(), refusal.message());
+    }
+
     private Decision<GroupRecord, ConsumerGroupHeartbeatResponse> upgrade(
             ClassicGroup group, Beat beat) {
         if (group.isEmpty()) {
@@ -116,13 +125,11 @@ public final class ConsumerHeartbeats {
     private Decision<GroupRecord, ConsumerGroupHeartbeatResponse> stay(
             ConsumerDraft draft, Beat beat) {
         ConsumerGroupHeartbeatRequest request = beat.request;
-        int size = draft.members().size();
-        if (size >= beat.limits.membersMax() && draft.member(request.memberId()) == null) {
-            return refuse(Errors.GROUP_MAX_SIZE_REACHED, "The consumer group has reached its "
-                    + "maximum capacity of " + beat.limits.membersMax() + " members.");
-        }
+        Refusal full = draft.member(request.memberId()) != null ? null
+                : beat.sender().checkRoom(draft.members().size(), beat.limits.membersMax(), "group.consumer.max.size");
+        if (full != null) return refuse(full);
         Found found = request.instanceId() == null ? dynamic(draft, beat) : fixed(draft, beat);
-        if (found.refusal != null) return Decision.answer(found.refusal);
+        if (found.refusal != null) return refuse(found.refusal);
         ConsumerMember before = found.member;
         ConsumerMember told = before.with(profile(before.profile(), beat));
         String complaint = Following.complaint(before, told);
@@ -174,8 +181,7 @@ public final class ConsumerHeartbeats {
         if (member != null) return checkEpoch(member, beat);
         return beat.joins()
                 ? new Found(ConsumerMember.fresh(memberId), null)
-                : Found.refused(Errors.UNKNOWN_MEMBER_ID,
-                        "Member " + memberId + " is not a member of group " + draft.id() + ".");
+                : Found.refused(beat.sender().unknownMember());
     }
 
     /// A static member: its instance may have lived before, under another id.
@@ -183,26 +189,14 @@ public final class ConsumerHeartbeats {
         ConsumerGroupHeartbeatRequest request = beat.request;
         ConsumerMember old = draft.memberOf(request.instanceId());
         if (!beat.joins()) {
-            if (old == null) {
-                return Found.refused(Errors.UNKNOWN_MEMBER_ID,
-                        "Instance id " + request.instanceId() + " is unknown.");
-            }
-            return old.id().equals(request.memberId())
-                    ? checkEpoch(old, beat)
-                    : Found.refused(Errors.FENCED_INSTANCE_ID, fenced(request, old.id()));
+            Refusal refusal = beat.sender().checkInstance(old == null ? null : old.id());
+            return refusal == null ? checkEpoch(old, beat) : Found.refused(refusal);
         }
         if (old == null) return dynamic(draft, beat);
-        if (old.epoch() != ConsumerMember.LEAVES_FOR_A_WHILE) {
-            return Found.refused(Errors.UNRELEASED_INSTANCE_ID, "Static member " + request.memberId()
-                    + " with instance id " + request.instanceId() + " cannot join the group because "
-                    + "the instance id is owned by " + old.id() + " member.");
+        if (old.epoch() != Heartbeat.LEAVES_FOR_A_WHILE) {
+            return Found.refused(beat.sender().unreleased(old.id()));
         }
         return new Found(takeOver(draft, old, request.memberId()), null);
-    }
-
-    static String fenced(ConsumerGroupHeartbeatRequest request, String current) {
-        return "Static member " + request.memberId() + " with instance id " + request.instanceId()
-                + " was fenced by member " + current + ".";
     }
 
     /// Whoever joins under an instance that is away gets its place: its target and what it held.
@@ -214,21 +208,10 @@ public final class ConsumerHeartbeats {
     }
 
     private static Found checkEpoch(ConsumerMember member, Beat beat) {
-        int told = beat.request.memberEpoch();
-        if (told == ConsumerMember.JOINS || told == member.epoch()) return new Found(member, null);
-        if (told > member.epoch()) return fenced(member, "greater", told);
-        // The answer that told the new epoch may have been lost on its way.
+        if (beat.joins() || beat.request.memberEpoch() == member.epoch()) return new Found(member, null);
         Assignment owned = beat.owned();
-        boolean lost = told == member.standing().previousEpoch()
-                && owned != null
-                && member.standing().held().containsAll(owned);
-        return lost ? new Found(member, null) : fenced(member, "smaller", told);
-    }
-
-    private static Found fenced(ConsumerMember member, String how, int told) {
-        return Found.refused(Errors.FENCED_MEMBER_EPOCH, "The consumer group member has a " + how
-                + " member epoch (" + told + ") than the one known by the group coordinator ("
-                + member.epoch() + "). The member must abandon all its partitions and rejoin.");
+        return new Found(member, beat.sender().checkEpoch(member.epoch(), member.standing().previousEpoch(),
+                owned != null && member.standing().held().containsAll(owned)));
     }
 
     /// What the member says of itself now; null fields of a request are as before.

@@ -1,15 +1,11 @@
 package moldau.state.group.consumer;
 
 import java.util.List;
+import moldau.state.group.common.Heartbeat;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.ClassicMember;
 
 /// A member of a consumer group (KIP-848): what it said of itself, and how far it has come.
 public record ConsumerMember(String id, Profile profile, Standing standing) {
-    /// Epochs of requests that are no epochs.
-    static final int JOINS = 0;
-    public static final int LEAVES = -1;
-    public static final int LEAVES_FOR_A_WHILE = -2;
-
     /// What a member said of itself.
     ///
     /// @param instanceId of a static member (KIP-345), null for a dynamic one
@@ -50,7 +46,7 @@ public record ConsumerMember(String id, Profile profile, Standing standing) {
 
     /// Where a member stands on its way to its target assignment.
     ///
-    /// @param epoch the group epoch it has followed to, `LEAVES_FOR_A_WHILE` while a static member is
+    /// @param epoch the group epoch it has followed to, `Heartbeat.LEAVES_FOR_A_WHILE` while a static member is
     ///     away
     /// @param previousEpoch the one before: the answer that told `epoch` may have been lost
     /// @param held what it may read

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.state.group.common.Assignment;
+import moldau.state.group.common.AssignmentPace;
 import moldau.state.group.common.Topics;
 import moldau.wire.Uuid;
 
@@ -39,9 +40,7 @@ final class Targets {
 
     private static boolean mayFollow(ConsumerGroup group, ConsumerLimits limits, long wallMs) {
         long sinceWallMs = group.targetSinceWallMs();
-        // The calendar may have been set back: an age below zero is none.
-        long ageMs = sinceWallMs < 0 ? Long.MAX_VALUE : wallMs - sinceWallMs;
-        return ageMs < 0 || ageMs >= limits.assignmentIntervalMs();
+        return sinceWallMs < 0 || AssignmentPace.pauseMs(sinceWallMs, wallMs, limits.assignmentIntervalMs()) == 0;
     }
 
     /// The name of the assignor most members wish for; the broker's first if none do.

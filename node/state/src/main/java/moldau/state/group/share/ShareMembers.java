@@ -10,11 +10,14 @@ import java.util.TreeSet;
 import moldau.state.Decision;
 import moldau.state.group.common.Alarms;
 import moldau.state.group.common.Assignment;
+import moldau.state.group.common.AssignmentPace;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
@@ -30,11 +33,7 @@ import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
 /// Who is in a share group and reads what: the heartbeat, which is all that members send to their coordinator,
 /// and descriptions.
 public final class ShareMembers {
-    private static final int JOINS = 0;
-    private static final int LEAVES = -1;
     private static final int MEMBER_ID_LENGTH_MAX = 36;
-    /// While partitions are about to be given out members ask so often, and not after a whole interval.
-    private static final int SOON_MS = 100;
 
     private final ShareLimits.OfGroup limits;
     private final Groups groups;
@@ -42,6 +41,10 @@ public final class ShareMembers {
     private final Alarms alarms;
 
     private record Beat(Caller caller, ShareGroupHeartbeatRequest request, ShareLimits limits) {
+        Heartbeat sender() {
+            return new Heartbeat(request.groupId(), member(), null, request.rackId(), request.memberEpoch());
+        }
+
         String member() {
             return request.memberId();
         }
@@ -61,13 +64,13 @@ public final class ShareMembers {
 
     public Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> heartbeat(
             Caller caller, ShareGroupHeartbeatRequest request) {
-        String complaint = complaint(request);
-        if (complaint != null) return refuse(Errors.INVALID_REQUEST, complaint);
         String id = request.groupId();
         var beat = new Beat(caller, request, limits.of(id));
+        Refusal refusal = check(beat);
+        if (refusal != null) return refuse(refusal);
         return switch (groups.get(id)) {
-            case ShareGroup group -> request.memberEpoch() == JOINS ? join(group, beat) : stay(group, beat);
-            case null -> request.memberEpoch() == JOINS
+            case ShareGroup group -> request.memberEpoch() == Heartbeat.JOINS ? join(group, beat) : stay(group, beat);
+            case null -> request.memberEpoch() == Heartbeat.JOINS
                     ? join(new ShareGroup(id), beat)
                     : refuse(Errors.GROUP_ID_NOT_FOUND, missing(id, null));
             case Group other -> refuse(Errors.GROUP_ID_NOT_FOUND, missing(id, other));
@@ -81,39 +84,33 @@ public final class ShareMembers {
         return found == null ? "Group " + id + " not found." : "Group " + id + " is not a share group.";
     }
 
-    private static String complaint(ShareGroupHeartbeatRequest request) {
-        if (!isMemberId(request.memberId())) return "A member id has 1 to " + MEMBER_ID_LENGTH_MAX + " characters.";
-        if (request.groupId().isBlank()) return "A share group needs an id.";
-        if (request.rackId() != null && request.rackId().isBlank()) return "A rack has a name, or is left out.";
-        if (request.memberEpoch() < LEAVES) return "There is no member epoch " + request.memberEpoch() + ".";
-        List<String> names = request.subscribedTopicNames();
-        return request.memberEpoch() == JOINS && (names == null || names.isEmpty())
-                ? "A member that joins has to name its topics." : null;
+    private static Refusal check(Beat beat) {
+        Refusal refusal = beat.sender().checkFields(true);
+        if (refusal != null) return refusal;
+        if (!isMemberId(beat.member())) {
+            return Refusal.invalid("A member id has 1 to " + MEMBER_ID_LENGTH_MAX + " characters.");
+        }
+        List<String> names = beat.request.subscribedTopicNames();
+        return beat.request.memberEpoch() == Heartbeat.JOINS && (names == null || names.isEmpty())
+                ? Refusal.invalid("A member that joins has to name its topics.") : null;
     }
 
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> join(ShareGroup group, Beat beat) {
-        if (!group.members().containsKey(beat.member()) && group.members().size() >= beat.limits.membersMax()) {
-            return refuse(Errors.GROUP_MAX_SIZE_REACHED,
-                    "The group has " + beat.limits.membersMax() + " members, as many as group.share.max.size allows.");
-        }
-        return subscribe(group, beat);
+        Refusal full = group.members().containsKey(beat.member()) ? null
+                : beat.sender().checkRoom(group.members().size(), beat.limits.membersMax(), "group.share.max.size");
+        return full == null ? subscribe(group, beat) : refuse(full);
     }
 
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> stay(ShareGroup group, Beat beat) {
-        if (!group.members().containsKey(beat.member())) {
-            return refuse(Errors.UNKNOWN_MEMBER_ID, "Group " + group.id() + " has no member " + beat.member() + ".");
-        }
-        int epoch = beat.request.memberEpoch();
-        if (epoch == LEAVES) {
+        if (!group.members().containsKey(beat.member())) return refuse(beat.sender().unknownMember());
+        if (beat.request.memberEpoch() == Heartbeat.LEAVES) {
             return Decision.of(without(group, List.of(beat.member())), ShareErrands.none(
-                    ShareGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member()).withMemberEpoch(LEAVES)));
+                    ShareGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
+                            .withMemberEpoch(Heartbeat.LEAVES)));
         }
         ShareGroup.Standing standing = group.standing(beat.member());
-        if (epoch != standing.epoch() && epoch != standing.previousEpoch()) {
-            return refuse(Errors.FENCED_MEMBER_EPOCH,
-                    "The member is in epoch " + standing.epoch() + ", not " + epoch + ": it has to join again.");
-        }
-        return subscribe(group, beat);
+        Refusal fenced = beat.sender().checkEpoch(standing.epoch(), standing.previousEpoch(), true);
+        return fenced == null ? subscribe(group, beat) : refuse(fenced);
     }
 
     /// First step: what the member says of itself. Other wishes begin an epoch.
@@ -181,8 +178,9 @@ public final class ShareMembers {
 
     /// How long the next assignment has to wait. Where nobody reads anything, nobody is disturbed by one.
     private static long pauseMs(ShareGroup group, Beat beat) {
-        long sinceMs = beat.caller.wallMs() - group.targetWallMs();
-        return sinceMs < 0 || targeted(group).isEmpty() ? 0 : beat.limits.assignmentIntervalMs() - sinceMs;
+        return targeted(group).isEmpty() ? 0
+                : AssignmentPace.pauseMs(group.targetWallMs(), beat.caller.wallMs(),
+                        beat.limits.assignmentIntervalMs());
     }
 
     private void assign(ShareGroup group, Assignment ready, int epoch, long wallMs, List<GroupRecord> records) {
@@ -230,7 +228,7 @@ public final class ShareMembers {
     private static int soonMs(ShareGroup group, Beat beat) {
         long pauseMs = pauseMs(group, beat);
         long waitMs = pauseMs > 0 ? pauseMs : (beat.caller.wallMs() - group.targetWallMs()) / 4;
-        return (int) Math.min(beat.limits.heartbeatIntervalMs(), Math.max(SOON_MS, waitMs));
+        return AssignmentPace.heartbeatIntervalMs(waitMs, beat.limits.heartbeatIntervalMs());
     }
 
     private List<StateQuestion> errands(ShareGroup group, Beat beat) {
@@ -295,5 +293,9 @@ public final class ShareMembers {
     private static Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> refuse(short error, String why) {
         return Decision.answer(
                 ShareErrands.none(ShareGroupHeartbeatResponse.DEFAULT.withErrorCode(error).withErrorMessage(why)));
+    }
+
+    private static Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> refuse(Refusal refusal) {
+        return refuse(refusal.error(), refusal.message());
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.group.common.Alarms;
+import moldau.state.group.common.AssignmentPace;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Topics;
 import moldau.state.streams.GroupStatus;
@@ -33,8 +34,6 @@ import moldau.wire.record.StreamsGroupTargetAssignmentMetadataValue;
 public final class StreamsAssignments {
     /// The one setting that assignments depend on, as the group's record names it.
     private static final String STANDBYS = "num.standby.replicas";
-    /// Members that wait for something ask so often, and not after a whole interval.
-    private static final int SOON_MS = 100;
     /// Members are told to report offsets, and of tags that they lack, since.
     private static final int REPORTS_SINCE = 1;
 
@@ -94,8 +93,8 @@ public final class StreamsAssignments {
     /// How long the next assignment has to wait. Where nobody has tasks, nobody is disturbed by one.
     private static long pauseMs(StreamsGroup group, StreamsBeat beat) {
         if (beat.caller().nowMs() < group.gathersUntilMs) return group.gathersUntilMs - beat.caller().nowMs();
-        long sinceMs = beat.caller().wallMs() - group.targetWallMs();
-        return sinceMs < 0 || group.isIdle() ? 0 : Math.max(0, beat.limits().assignmentIntervalMs() - sinceMs);
+        return group.isIdle() ? 0 : AssignmentPace.pauseMs(
+                group.targetWallMs(), beat.caller().wallMs(), beat.limits().assignmentIntervalMs());
     }
 
     private static void assign(StreamsGroup group, TopologyLayout layout, int standbys, List<GroupRecord> records) {
@@ -174,7 +173,7 @@ public final class StreamsAssignments {
                 : pauseMs > 0 ? pauseMs
                 : waits ? (beat.caller().nowMs() - group.changedMs) / 4
                 : Long.MAX_VALUE;
-        return (int) Math.min(beat.limits().heartbeatIntervalMs(), Math.max(SOON_MS, waitMs));
+        return AssignmentPace.heartbeatIntervalMs(waitMs, beat.limits().heartbeatIntervalMs());
     }
 
     private static List<Status> statuses(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {

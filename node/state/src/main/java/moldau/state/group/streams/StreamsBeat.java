@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
 import moldau.state.streams.TaskStanding;
@@ -15,6 +17,11 @@ import moldau.wire.record.StreamsGroupMemberMetadataValue.ClientTag;
 
 /// One heartbeat of a member of a streams group, and what it says.
 record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsLimits limits) {
+    Heartbeat sender() {
+        return new Heartbeat(request.groupId(), member(), request.instanceId(), request.rackId(),
+                request.memberEpoch());
+    }
+
     String member() {
         return request.memberId();
     }
@@ -55,17 +62,8 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
 
     /// What is wrong with it whatever the group is like; empty if nothing is.
     String complaint() {
-        int epoch = request.memberEpoch();
-        if (member().isBlank()) return "A member needs an id.";
-        if (request.groupId().isBlank()) return "A streams group needs an id.";
-        if (request.instanceId() != null && request.instanceId().isBlank()) {
-            return "An instance id has characters, or is left out.";
-        }
-        if (request.rackId() != null && request.rackId().isBlank()) return "A rack has a name, or is left out.";
-        if (epoch < TaskStanding.IS_AWAY) return "There is no member epoch " + epoch + ".";
-        if (epoch == TaskStanding.IS_AWAY && request.instanceId() == null) {
-            return "Only a member with an instance id can leave for a while.";
-        }
+        Refusal refusal = sender().checkFields(true);
+        if (refusal != null) return refusal.message();
         long lists = Stream.of(request.activeTasks(), request.standbyTasks(), request.warmupTasks())
                 .filter(each -> each != null).count();
         if (lists != 0 && lists != 3) return "Active, standby and warm-up tasks are told together, or not at all.";

@@ -10,6 +10,8 @@ import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
@@ -65,13 +67,11 @@ public final class StreamsMembers {
         boolean isKnown = group.members().containsKey(beat.member());
         if (predecessor != null && !predecessor.equals(beat.member())
                 && (isKnown || group.standing(predecessor).epoch() != TaskStanding.IS_AWAY)) {
-            return refuse(Errors.UNRELEASED_INSTANCE_ID, "Instance id " + instance + " belongs to member "
-                    + predecessor + " until that leaves or its session ends.");
+            return refuse(beat.sender().unreleased(predecessor));
         }
-        if (!isKnown && predecessor == null && group.members().size() >= beat.limits().membersMax()) {
-            return refuse(Errors.GROUP_MAX_SIZE_REACHED, "The group has " + beat.limits().membersMax()
-                    + " members, as many as group.streams.max.size allows.");
-        }
+        Refusal full = isKnown || predecessor != null ? null
+                : beat.sender().checkRoom(group.members().size(), beat.limits().membersMax(), "group.streams.max.size");
+        if (full != null) return refuse(full);
         boolean isDeserted = group.isDeserted();
         boolean isOther = group.topology() == GroupTopology.NONE || !topology.isSameAs(group.topology());
         if (isOther && !isDeserted && topology.epoch() >= group.topology().epoch()) {
@@ -125,26 +125,18 @@ public final class StreamsMembers {
 
     private Decision<GroupRecord, StreamsAnswer> stay(StreamsGroup group, StreamsBeat beat) {
         String instance = beat.request().instanceId();
-        String holder = instance == null ? null : group.memberOf(instance);
-        if (holder != null && !holder.equals(beat.member())) {
-            return refuse(Errors.FENCED_INSTANCE_ID, "Instance id " + instance + " has gone to member " + holder + ".");
-        }
+        Heartbeat sender = beat.sender();
+        Refusal refusal = instance == null ? null : sender.checkInstance(group.memberOf(instance));
+        if (refusal != null) return refuse(refusal);
         StreamsGroupMemberMetadataValue before = group.members().get(beat.member());
-        if (before == null || instance != null && holder == null) {
-            return refuse(Errors.UNKNOWN_MEMBER_ID,
-                    "Member " + beat.member() + " is not a member of group " + group.id() + ".");
-        }
-        int epoch = beat.request().memberEpoch();
-        if (epoch < 0) return leave(group, beat);
+        if (before == null) return refuse(sender.unknownMember());
+        if (sender.epoch() < 0) return leave(group, beat);
         TaskStanding standing = group.standing(beat.member());
         TaskRoles owned = beat.owned();
-        // The answer that told the new epoch may have been lost on its way.
-        boolean hasMissedOne = epoch < standing.epoch() && epoch == standing.previousEpoch()
-                && owned != null && standing.assigned().all().containsAll(owned.all());
-        if (epoch != standing.epoch() && !hasMissedOne || standing.phase() == TaskStanding.Phase.UNKNOWN) {
-            return refuse(Errors.FENCED_MEMBER_EPOCH, "The member is in epoch " + standing.epoch() + ", not " + epoch
-                    + ": it has to give up its tasks and join again.");
-        }
+        refusal = standing.phase() == TaskStanding.Phase.UNKNOWN ? sender.fenced(standing.epoch())
+                : sender.checkEpoch(standing.epoch(), standing.previousEpoch(),
+                        owned != null && standing.assigned().all().containsAll(owned.all()));
+        if (refusal != null) return refuse(refusal);
         GroupTask strange = owned == null ? null : strangeTask(group, standing, owned);
         if (strange != null) return refuse(Errors.INVALID_REQUEST, "The group's topology has no task " + strange + ".");
 
@@ -214,6 +206,10 @@ public final class StreamsMembers {
             presence.revokeEndMs = Math.max(presence.revokeEndMs, turn.nowMs + GroupLimits.RETRY_MS);
         }
         without(group, late, turn.nowMs).forEach(turn::write);
+    }
+
+    private static Decision<GroupRecord, StreamsAnswer> refuse(Refusal refusal) {
+        return refuse(refusal.error(), refusal.message());
     }
 
     private static Decision<GroupRecord, StreamsAnswer> refuse(short error, String why) {
