@@ -104,14 +104,14 @@ final class ShareFetches {
                             body.batchSize()),
                     Math.min(body.minBytes(), allowed), Math.min(body.maxBytes(), allowed), deadlineNanos);
             var read = both.slot();
-            read(request, responder, wish, step, opens, answer, () -> read.put(true));
+            read(request, responder, member, wish, step, opens, answer, () -> read.put(true));
         }
         both.allAsked();
     }
 
     private void read(
-            Request request, Responder responder, ShareReading.Wish wish, ShareSessions.Step step, boolean tellsAll,
-            ShareFetchAnswer answer, Task done) {
+            Request request, Responder responder, ShareSessions.Member member, ShareReading.Wish wish,
+            ShareSessions.Step step, boolean tellsAll, ShareFetchAnswer answer, Task done) {
         var rows = new ArrayList<ShareReading.Row>();
         for (SharePartitionKey key : step.fetched()) {
             if (mayRead(request, key)) rows.add(new ShareReading.Row(key, step.added().contains(key)));
@@ -119,6 +119,8 @@ final class ShareFetches {
         }
         var reading = new ShareReading(wish, rows, request.loop(), shards, index -> loops[index], () -> {
             answer.asOf(image(request));
+            sessions.hadTurn(member, rows.stream().filter(row -> row == rows.getFirst() || !row.acquired().isEmpty())
+                    .map(ShareReading.Row::key).toList());
             for (ShareReading.Row row : rows) {
                 if (row.objection() != null) answer.refused(row.key(), row.objection());
                 else if (!row.acquired().isEmpty() || tellsAll && row.wasRead()) answer.delivered(row);

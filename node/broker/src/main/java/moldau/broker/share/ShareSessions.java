@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.base.Random;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
 
@@ -26,13 +27,15 @@ public final class ShareSessions {
     private static final int PARTITIONS_MAX = 100_000;
 
     private final int sessionsMax;
+    private final Random random;
     private final Map<Member, Session> sessions = new HashMap<>();
 
     public record Member(String group, String id) {}
 
     private static final class Session {
         final Object connection;
-        final Set<SharePartitionKey> fetched = new LinkedHashSet<>();
+        /// In the order of their turns.
+        final LinkedHashSet<SharePartitionKey> fetched = new LinkedHashSet<>();
         /// Also those it has forgotten: it may still hold records of them.
         final Set<SharePartitionKey> touched = new LinkedHashSet<>();
         int nextEpoch = 1;
@@ -56,7 +59,9 @@ public final class ShareSessions {
     }
 
     /// @param sessionsMax `group.share.max.share.sessions`
-    public ShareSessions(int sessionsMax) {
+    /// @param random picks the partition that a new session begins with
+    public ShareSessions(int sessionsMax, Random random) {
+        this.random = random;
         this.sessionsMax = sessionsMax;
     }
 
@@ -86,8 +91,22 @@ public final class ShareSessions {
         }
         forgotten.forEach(session.fetched::remove);
         var fetched = new ArrayList<>(session.fetched);
-        Collections.rotate(fetched, -epoch);
+        if (epoch == OPENS && !fetched.isEmpty()) {
+            // A worker that lives for one fetch must not always begin with the same partition.
+            Collections.rotate(fetched, random.below(fetched.size()));
+            fetched.forEach(session.fetched::addLast);
+        }
         return new Step(Errors.NONE, fetched, added, Set.of());
+    }
+
+    /// Sends partitions to the back of the member's line. Only a fetch that has read does so: a request that merely
+    /// acknowledges or renews uses up no partition's turn.
+    ///
+    /// @param served the partition that was first in line, and those that gave records
+    public synchronized void hadTurn(Member member, Collection<SharePartitionKey> served) {
+        Session session = sessions.get(member);
+        if (session == null) return;
+        for (SharePartitionKey each : served) if (session.fetched.contains(each)) session.fetched.addLast(each);
     }
 
     public synchronized Step acknowledge(Member member, int epoch) {
