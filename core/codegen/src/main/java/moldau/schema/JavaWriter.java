@@ -214,9 +214,9 @@ final class JavaWriter {
         }
         Versions tagging = known.and(new Versions(body.flexible(), Versions.LATEST));
         if (flexible.equals("flexible")) code.line("if (flexible) {");
-        code.line("for (int left = in.tagCount(), tag = -1; left > 0; left--) {");
-        code.line("tag = in.tag(tag);");
-        code.line("int end = in.tagEnd();");
+        code.line("for (int left = in.tagCount(); left > 0; left--) {");
+        code.line("int tag = in.uvarint();");
+        code.line("int tagSize = in.uvarint();");
         code.line("switch (tag) {");
         for (Field field : struct.tagged()) {
             code.line("case " + field.tag() + " -> {");
@@ -228,10 +228,9 @@ final class JavaWriter {
             }
             code.line(local(field) + " = " + Values.read(body, field, "true", field.versions())
                     + ";");
-            code.line("in.endTag(tag, end);");
             code.line("}");
         }
-        code.line("default -> in.position(end);");
+        code.line("default -> in.skip(tagSize);");
         code.line("}").line("}");
         if (flexible.equals("flexible")) code.line("}");
     }

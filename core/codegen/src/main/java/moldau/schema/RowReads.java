@@ -253,8 +253,8 @@ final class RowReads {
         }
         Versions tagging = known.and(new Versions(body.flexible(), Versions.LATEST));
         if (flexible.equals("flexible")) code.line("if (!flexible) return;");
-        code.line("for (int left = in.tagCount(), tag = -1; left > 0; left--) {");
-        code.lines("tag = in.tag(tag);", "int end = in.tagEnd();", "switch (tag) {");
+        code.line("for (int left = in.tagCount(); left > 0; left--) {");
+        code.lines("int tag = in.uvarint();", "int tagSize = in.uvarint();", "switch (tag) {");
         for (Field field : struct.tagged()) {
             code.line("case " + field.tag() + " -> {");
             String condition = Values.during(field.versions(), tagging);
@@ -264,8 +264,8 @@ final class RowReads {
                         + struct.name() + " at version \" + version);");
             }
             parse(field, "true");
-            code.line("in.endTag(tag, end);").line("}");
+            code.line("}");
         }
-        code.lines("default -> in.position(end);", "}", "}");
+        code.lines("default -> in.skip(tagSize);", "}", "}");
     }
 }

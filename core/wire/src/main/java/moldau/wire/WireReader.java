@@ -17,6 +17,10 @@ import moldau.base.fault.Malformed;
 ///
 /// `flexible` is what the version of a message decides (KIP-482): lengths are unsigned varints plus
 /// one, not int16 or int32, and 0 means null.
+///
+/// What Apache Kafka reads is read here too, because clients are only ever tested against it. Every negative length
+/// means null. Tagged fields may come in any order and more than once, and the last one counts. A known tagged field
+/// is read by its type, whatever size it announces.
 public final class WireReader {
     /// Elements of one array. More has no honest use, and their objects cost more than their bytes.
     public static final int COUNT_MAX = 1_000_000;
@@ -164,7 +168,7 @@ public final class WireReader {
     /// checked against the bytes left; -1 for null.
     public int countOrNull(boolean flexible, int elementBytesMin) {
         int count = flexible ? uvarint() - 1 : int32();
-        if (count < -1) throw new Malformed("negative count of an array");
+        if (count < 0) return -1;
         if (count > COUNT_MAX) {
             throw new Malformed("array of " + count + " elements, at most " + COUNT_MAX);
         }
@@ -194,7 +198,8 @@ public final class WireReader {
     /// Length of a string ahead, with the position moved behind the length; -1 for null.
     public int stringSizeOrNull(boolean flexible) {
         int bytes = flexible ? uvarint() - 1 : int16();
-        if (bytes < -1 || bytes > STRING_BYTES_MAX) {
+        if (bytes < 0) return -1;
+        if (bytes > STRING_BYTES_MAX) {
             throw new Malformed("string of " + bytes + " bytes, at most " + STRING_BYTES_MAX);
         }
         if (bytes > remaining()) {
@@ -259,7 +264,8 @@ public final class WireReader {
     /// null.
     public int bytesSizeOrNull(boolean flexible) {
         int size = flexible ? uvarint() - 1 : int32();
-        if (size < -1 || size > remaining()) {
+        if (size < 0) return -1;
+        if (size > remaining()) {
             throw new Malformed(size + " bytes expected, " + remaining() + " are left");
         }
         return size;
@@ -290,37 +296,6 @@ public final class WireReader {
                     + TAGS_MAX);
         }
         return count;
-    }
-
-    /// The next tagged field's number.
-    ///
-    /// @param last the one before, -1 at the first: numbers must grow
-    public int tag(int last) {
-        int tag = uvarint();
-        if (tag <= last) {
-            throw new Malformed("tag " + Integer.toUnsignedString(tag) + " after tag " + last);
-        }
-        return tag;
-    }
-
-    /// The length of a tagged field, within the bytes left.
-    ///
-    /// @return where its bytes end
-    public int tagEnd() {
-        int size = uvarint();
-        if (size < 0 || size > remaining()) {
-            throw new Malformed("tagged field of " + Integer.toUnsignedString(size) + " bytes, "
-                    + remaining() + " are left");
-        }
-        return position + size;
-    }
-
-    /// Checks that a known tagged field took just the bytes it announced.
-    public void endTag(int tag, int end) {
-        if (position != end) {
-            throw new Malformed("tagged field " + tag + " is " + (position - end)
-                    + " bytes off its size");
-        }
     }
 
     /// An array of structs that take at least `elementBytesMin` bytes each.
@@ -386,10 +361,9 @@ public final class WireReader {
 
     /// Jumps over all the tagged fields of a struct that has none we know.
     public void skipTags() {
-        int last = -1;
         for (int left = tagCount(); left > 0; left--) {
-            last = tag(last);
-            position = tagEnd();
+            uvarint();
+            skip(uvarint());
         }
     }
 

@@ -30,7 +30,6 @@ class WireReaderTest {
                 refusal(() -> over("00010000 00000000").int32s(false)));
         assertEquals("array of 1000001 elements, at most 1000000",
                 refusal(() -> over("000f4241").int32s(false)));
-        assertEquals("negative count of an array", refusal(() -> over("fffffffe").int32s(false)));
         assertEquals("null for an array that is never null",
                 refusal(() -> over("00").int32s(true)));
         assertNull(over("ffffffff").int32sOrNull(false));
@@ -79,15 +78,26 @@ class WireReaderTest {
     }
 
     @Test
-    void tagsOutOfOrderTwiceOrOfTheWrongSizeAreRefused() {
-        assertEquals("tag 1 after tag 3",
-                refusal(() -> ApiVersionsResponse.read(over(HEAD
-                + "02 03 01 01 01 08 0000000000000005"), 3)));
-        assertEquals("tag 3 after tag 3",
-                refusal(() -> ApiVersionsResponse.read(over(HEAD + "02 03 01 01 03 01 01"), 3)));
-        assertEquals("tagged field 3 is -1 bytes off its size",
-                refusal(() -> ApiVersionsResponse.read(over(HEAD + "01 03 02 01 01"), 3)));
-        assertEquals("tagged field of 9 bytes, 1 are left",
+    void everyNegativeLengthMeansNull() {
+        assertNull(over("fffffffe").int32sOrNull(false));
+        assertNull(over("8000").stringOrNull(false));
+        assertNull(over("ffffffff0f").bytesOrNull(true));
+        assertEquals("null for an array that is never null", refusal(() -> over("fffffffe").int32s(false)));
+    }
+
+    @Test
+    void tagsMayComeOutOfOrderTwiceOrWithAWrongSize() {
+        var ready = ApiVersionsResponse.DEFAULT.withZkMigrationReady(true);
+
+        assertEquals(ready.withFinalizedFeaturesEpoch(5),
+                ApiVersionsResponse.read(over(HEAD + "02 03 01 01 01 08 0000000000000005"), 3));
+        assertEquals(ready, ApiVersionsResponse.read(over(HEAD + "02 03 01 00 03 01 01"), 3));
+        assertEquals(ready, ApiVersionsResponse.read(over(HEAD + "01 03 09 01"), 3));
+    }
+
+    @Test
+    void tagsBeyondTheBytesLeftAreRefused() {
+        assertEquals("9 bytes expected, 1 are left",
                 refusal(() -> ApiVersionsResponse.read(over(HEAD + "01 63 09 01"), 3)));
         assertEquals("struct with 10001 tags, at most 10000",
                 refusal(() -> ApiVersionsResponse.read(over(HEAD + "914e"), 3)));
