@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.broker.api.FeatureView;
-import moldau.broker.api.Offers;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.ApiVersionsResponse;
 
@@ -25,9 +24,8 @@ final class FeatureTable implements FeatureView {
     /// The image at `endOffset` is in force. On any one loop.
     void update(ClusterImage image, long endOffset, short kraftVersion) {
         var finalized = new ArrayList<ApiVersionsResponse.FinalizedFeature>();
-        image.features().each((name, level) -> {
-            if (Offers.has(name)) finalized.add(new ApiVersionsResponse.FinalizedFeature(name, level, level));
-        });
+        image.features().each((name, level) ->
+                finalized.add(new ApiVersionsResponse.FinalizedFeature(name, level, level)));
         if (kraftVersion > 0) {
             finalized.add(new ApiVersionsResponse.FinalizedFeature(
                     moldau.state.cluster.Features.KRAFT_VERSION, kraftVersion, kraftVersion));
