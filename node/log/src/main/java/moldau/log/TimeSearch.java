@@ -9,7 +9,8 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
 /// A search by time, captured on the log's loop, run anywhere: reads indexes and inflates at most
-/// the batches that may hold the record (KIP-33, KIP-734).
+/// the batches that may hold the record (KIP-33, KIP-734). A transaction's marker counts as a record, as it does
+/// in Apache Kafka.
 public final class TimeSearch {
     private static final int FILES_MAX = 4;
     private static final long LARGEST = Long.MIN_VALUE;
@@ -71,7 +72,7 @@ public final class TimeSearch {
         BatchScan scan = segment.scan(bench, position, size);
         while (scan.next()) {
             if (scan.batch().baseOffset() >= upTo) return Found.NONE;
-            if (scan.batch().maxTimestamp() < targetMs || scan.batch().isControl()) continue;
+            if (scan.batch().maxTimestamp() < targetMs) continue;
             Found found = firstIn(scan.whole(), records, targetMs, fromOffset);
             if (found != null) return found.offset() < upTo ? found : Found.NONE;
         }
@@ -93,32 +94,53 @@ public final class TimeSearch {
         }
     }
 
-    /// Finds the largest timestamp below `upTo` from batch headers where the indexes do not say,
-    /// then the first record that has it.
+    /// Goes from the newest segment to the oldest, because most segments are then ruled out by their index.
     private Found largest(Workbench bench, Records records) {
-        long largestMs = -1;
-        for (Segment segment : segments) {
+        Found largest = Found.NONE;
+        for (Segment segment : segments.reversed()) {
             try {
-                if (segment.baseOffset >= upTo) break;
-                largestMs = Math.max(largestMs, largestOf(bench, segment));
+                if (segment.baseOffset >= upTo || segment.maxTimestamp(bench) < Math.max(0, largest.timestampMs())) {
+                    continue;
+                }
+                Found found = largestOf(bench, records, segment);
+                if (found.offset() >= 0 && found.timestampMs() >= largest.timestampMs()) largest = found;
             } catch (DiskFault fault) {
                 if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
             }
         }
-        return largestMs < 0 ? Found.NONE : first(bench, records, largestMs, startOffset);
+        return largest;
     }
 
-    private long largestOf(Workbench bench, Segment segment) {
-        long offset = segment.maxTimestampOffset(bench);
-        if (offset < upTo && offset >= startOffset) return segment.maxTimestamp(bench);
+    /// The segment knows its largest timestamp, but the record that had it may be deleted, compacted away or not
+    /// visible yet. Then the batches are scanned.
+    private Found largestOf(Workbench bench, Records records, Segment segment) {
+        Found indexed = first(bench, records, segment, segment.maxTimestamp(bench), startOffset);
+        if (indexed != null && indexed.offset() >= 0) return indexed;
         long largestMs = -1;
         int size = segment.size(bench);
         BatchScan scan = segment.scan(bench, segment.find(bench, startOffset, size), size);
         while (scan.next() && scan.batch().lastOffset() < upTo) {
-            if (!scan.batch().isControl()) largestMs = Math.max(largestMs,
-                scan.batch().maxTimestamp());
+            Batch batch = scan.batch();
+            if (batch.maxTimestamp() <= largestMs || !batch.isLegacy() && batch.recordCount() == 0) continue;
+            largestMs = Math.max(largestMs,
+                batch.baseOffset() < startOffset ? largestFromStart(scan.whole(), records) : batch.maxTimestamp());
         }
-        return largestMs;
+        Found found = largestMs < 0 ? null : first(bench, records, segment, largestMs, startOffset);
+        return found == null ? Found.NONE : found;
+    }
+
+    /// The largest timestamp in a batch whose first records were deleted; -1 if none can be read.
+    private long largestFromStart(Batch batch, Records records) {
+        long largestMs = -1;
+        try {
+            records.over(batch);
+            while (records.next()) {
+                if (records.offset() >= startOffset) largestMs = Math.max(largestMs, records.timestamp());
+            }
+            return largestMs;
+        } catch (Malformed _) {
+            return -1;
+        }
     }
 
     static List<Segment> views(Segments segments, Workbench bench, int written) {

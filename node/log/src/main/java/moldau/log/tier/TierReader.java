@@ -84,7 +84,7 @@ public final class TierReader {
     }
 
     private static Found firstIn(Batch batch, Records records, long timestampMs, long from) {
-        if (batch.maxTimestamp() < timestampMs || batch.isControl()) return null;
+        if (batch.maxTimestamp() < timestampMs) return null;
         for (records.over(batch); records.next(); ) {
             if (records.timestamp() >= timestampMs && records.offset() >= from) {
                 return new Found(records.offset(), records.timestamp(), batch.leaderEpoch());
