@@ -7,13 +7,8 @@ package moldau.broker.connection;
 /// @param isDirect asked of a controller without a broker between, which would have looked at what only
 ///     brokers know
 public record Asker(Principal principal, String host, String clientId, boolean isDirect) {
-    /// With its id, what a node calls itself to the controller.
+    /// With its id, what a node calls itself to the controller. It proves nothing: any client may use the name.
     public static final String NODE = "broker-";
     /// This node itself.
     public static final Asker SELF = new Asker(Principal.ANONYMOUS, "127.0.0.1", NODE, false);
-
-    /// Whether a node asks for itself, this one or another, and not for a client.
-    public boolean isNode() {
-        return this == SELF || isDirect && clientId.startsWith(NODE);
-    }
 }

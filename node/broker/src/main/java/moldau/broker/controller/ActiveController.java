@@ -57,7 +57,7 @@ public final class ActiveController {
                 reply.accept(Unanswered.any(question, Errors.NOT_CONTROLLER));
                 return;
             }
-            questions.ask(asker, question, vettings.of(asker, question.api(), version, verdicts), clock.nowMs(),
+            questions.ask(asker, question, vettings.of(asker, question, version, verdicts), clock.nowMs(),
                     nextOffset.getAsLong(), reply);
             setTimer();
         };

@@ -15,6 +15,7 @@ import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.*;
+import moldau.wire.message.CreateTopicsRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,8 @@ public final class LeaderChannel implements ControllerChannel {
     private final Peers own;
     /// Apart from what the node asks for itself: answers come in order, and a policy may take long over one.
     private final Peers forwarding;
+    /// For the topics that the node creates for itself: a quota may mute this connection, and must hold up no other.
+    private final Peers creating;
     private final Set<Asked> open = new LinkedHashSet<>();
     private boolean closed;
 
@@ -80,6 +83,7 @@ public final class LeaderChannel implements ControllerChannel {
         this.alive = new Peers(way);
         this.own = new Peers(way);
         this.forwarding = new Peers(way);
+        this.creating = new Peers(way);
     }
 
     @Override
@@ -117,6 +121,7 @@ public final class LeaderChannel implements ControllerChannel {
         Request message = asked.isForwarded()
                 ? Envelopes.seal(asked.asker, asked.question, asked.version) : asked.question;
         Peers peers = asked.question instanceof BrokerHeartbeatRequest ? alive
+                : message instanceof CreateTopicsRequest ? creating
                 : asked.question.api().forwarded() ? forwarding : own;
         peers.at(at).ask(message, new Link.Reply() {
             @Override
@@ -211,5 +216,6 @@ public final class LeaderChannel implements ControllerChannel {
         alive.close();
         own.close();
         forwarding.close();
+        creating.close();
     }
 }

@@ -17,6 +17,7 @@ import moldau.state.cluster.Problem;
 import moldau.state.cluster.Vetting;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
+import moldau.wire.message.Request;
 
 /// What a node has to say to the changes that its controller is asked for. Quotas answer at once. Policies and the
 /// name service may take long and must not hold up the controller's loop, so they are asked beforehand, about the
@@ -37,8 +38,8 @@ public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
         }
     }
 
-    OfQuestion of(Asker asker, Api api, int version, Map<Vetting.Change, Problem> verdicts) {
-        return new OfQuestion(this, quotas.mutations(asker, api, version), verdicts);
+    OfQuestion of(Asker asker, Request question, int version, Map<Vetting.Change, Problem> verdicts) {
+        return new OfQuestion(this, quotas.mutations(asker, question, version), verdicts);
     }
 
     /// Whether a question of this kind may hold a change that takes long to judge.

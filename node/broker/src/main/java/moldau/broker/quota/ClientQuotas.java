@@ -13,14 +13,17 @@ import moldau.base.metrics.RecentSum;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.QuorumSettings;
+import moldau.broker.config.TieringSettings;
 import moldau.broker.connection.Asker;
 import moldau.broker.connection.Bill;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.QuotaEntity;
 import moldau.state.cluster.Sorted;
 import moldau.wire.message.Api;
+import moldau.wire.message.CreateTopicsRequest;
 
 /// The quotas of one node, for all its loops. A connection opens a [Bill] here for each request and is muted for as
 /// long as that says; the controller asks for a [MutationBill]. While no quota is set there are no bills, and a
@@ -78,7 +81,7 @@ public final class ClientQuotas implements Bill.Source {
     public Bill open(Request request, int bytes) {
         if (rules == null) return null;
         // What else comes by a controller's listener keeps the cluster alive, or is settled by the broker it came to.
-        if (request.listener().controller() && !(isMutation(request.api()) && !request.asker().isNode())) return null;
+        if (request.listener().controller() && !isMutation(request.api())) return null;
         return new RequestBill(this, request, bytes, isExempt(request));
     }
 
@@ -97,13 +100,21 @@ public final class ClientQuotas implements Bill.Source {
         };
     }
 
-    /// What a question to the controller costs. Nodes pay nothing for the topics that they need.
+    /// What a question to the controller costs. This node pays nothing for the topics that it needs. Another node
+    /// cannot be told from a client at the controller's listener, so there the cluster's internal topics are free,
+    /// whoever creates them, and all else is paid for.
     ///
     /// @param version in which it was asked
-    public MutationBill mutations(Asker asker, Api api, int version) {
-        QuotaBucket bucket = isMutation(api) && !asker.isNode()
+    public MutationBill mutations(Asker asker, moldau.wire.message.Request question, int version) {
+        boolean isFree = asker == Asker.SELF || asker.isDirect() && createsInternalTopics(question);
+        QuotaBucket bucket = isMutation(question.api()) && !isFree
                 ? bucket(QuotaKind.CONTROLLER_MUTATION, asker.principal(), asker.clientId()) : null;
-        return new MutationBill(bucket, clock, api, version);
+        return new MutationBill(bucket, clock, question.api(), version);
+    }
+
+    private static boolean createsInternalTopics(moldau.wire.message.Request question) {
+        return question instanceof CreateTopicsRequest it && it.topics().stream().allMatch(topic ->
+                CoordinatorTopics.has(topic.name()) || topic.name().equals(TieringSettings.METADATA_TOPIC));
     }
 
     /// @return null without a limit

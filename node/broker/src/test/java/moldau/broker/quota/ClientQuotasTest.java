@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
@@ -36,6 +37,9 @@ import moldau.wire.Errors;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
 import moldau.wire.message.Api;
+import moldau.wire.message.CreatePartitionsRequest;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.RequestHeader;
@@ -234,19 +238,36 @@ class ClientQuotasTest {
     void partitionsAreRefusedInDebtButToOldClientsAndNodes() {
         set("user=*", QuotaKind.CONTROLLER_MUTATION.key, 1.0);
         var alice = new Asker(ALICE, "10.0.0.7", "web", false);
-        MutationBill first = quotas.mutations(alice, Api.CREATE_TOPICS, 7);
+        MutationBill first = quotas.mutations(alice, creation("orders"), 7);
         assertTrue(first.pay(20).isNone());
         assertEquals(0, first.settle());
-        MutationBill second = quotas.mutations(alice, Api.DELETE_TOPICS, 5);
+        MutationBill second = quotas.mutations(alice, DeleteTopicsRequest.DEFAULT, 5);
         assertEquals(Errors.THROTTLING_QUOTA_EXCEEDED, second.pay(1).code());
         assertEquals(9_000, second.settle());
-        MutationBill old = quotas.mutations(alice, Api.CREATE_PARTITIONS, 2);
+        MutationBill old = quotas.mutations(alice, CreatePartitionsRequest.DEFAULT, 2);
         assertTrue(old.pay(2).isNone());
         assertEquals(11_000, old.settle());
-        assertTrue(quotas.mutations(new Asker(ALICE, "10.0.0.7", "broker-2", true), Api.CREATE_TOPICS, 7)
-                .pay(50).isNone());
-        assertFalse(quotas.mutations(new Asker(ALICE, "10.0.0.7", "broker-2", false), Api.CREATE_TOPICS, 7)
-                .pay(50).isNone());
+    }
+
+    @Test
+    void aClientThatCallsItselfANodePaysLikeAnyOther() {
+        set("user=*", "controller_mutation_rate", 1.0);
+        var named = new Asker(ALICE, "10.0.0.7", "broker-2", true);
+        assertTrue(quotas.mutations(named, creation("orders"), 7).pay(100).isNone());
+
+        for (var question : List.of(creation("bills"), creation("__consumer_offsets", "bills"),
+                DeleteTopicsRequest.DEFAULT, CreatePartitionsRequest.DEFAULT)) {
+            assertEquals(Errors.THROTTLING_QUOTA_EXCEEDED, quotas.mutations(named, question, 7).pay(1).code());
+        }
+        assertTrue(quotas.mutations(named, creation("__consumer_offsets"), 7).pay(50).isNone());
+        assertTrue(quotas.mutations(Asker.SELF, creation("dead-letters"), 7).pay(50).isNone());
+        var forwarded = new Asker(ALICE, "10.0.0.7", "broker-2", false);
+        assertFalse(quotas.mutations(forwarded, creation("__consumer_offsets"), 7).pay(50).isNone());
+    }
+
+    private static CreateTopicsRequest creation(String... names) {
+        return CreateTopicsRequest.DEFAULT.withTopics(
+                Stream.of(names).map(CreateTopicsRequest.Topic.DEFAULT::withName).toList());
     }
 
     @Test
