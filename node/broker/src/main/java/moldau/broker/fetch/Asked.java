@@ -44,6 +44,8 @@ public final class Asked {
     boolean isUrgent;
     /// What `records` count for when they are sent; null for nothing.
     Throttle throttle;
+    /// Whether the follower is out of sync, so that `throttle` may hold it back.
+    boolean isCatchingUp;
     Disk.Slice records;
 
     /// In place of `records`, where they come from the tier.

@@ -82,7 +82,8 @@ final class FetchAnswers {
         aborted(out, flexible, asked.aborted);
         if (version >= 11) out.int32(asked.preferredReplica);
         if (asked.records != null) {
-            if (asked.throttle != null) asked.throttle.record(asked.records.bytes());
+            if (asked.throttle != null && asked.isCatchingUp) asked.throttle.charge(asked.records.bytes());
+            else if (asked.throttle != null) asked.throttle.record(asked.records.bytes());
             out.records(asked.records, flexible);
             asked.records = null; // now the frame's
         } else if (asked.remoteRecords != null) {

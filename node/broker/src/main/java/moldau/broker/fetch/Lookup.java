@@ -95,14 +95,15 @@ final class Lookup {
             readRemote(partition, asked, Math.min(asked.bytesMax, bytesLeft), first, terms.committedOnly());
             return;
         }
+        int bytes = Math.min(asked.bytesMax, bytesLeft);
         if (follower && partition.isLeadingThrottled()) {
             asked.throttle = shard.throttles().leading();
-            boolean waits = !partition.leading().replicas().isInSync(terms.follower());
-            if (waits && asked.throttle.isExceeded()) return;
+            asked.isCatchingUp = !partition.leading().replicas().isInSync(terms.follower());
+            if (asked.isCatchingUp && asked.throttle.isExceeded()) return;
+            if (asked.isCatchingUp) bytes = Math.min(bytes, asked.throttle.portionBytes());
         }
         // As if the answer were full: the next fetch gets it.
         if (!log.hasFilesToSpare()) return;
-        int bytes = Math.min(asked.bytesMax, bytesLeft);
         asked.records = partition.read(asked.fetchOffset, bytes, first, upTo);
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);

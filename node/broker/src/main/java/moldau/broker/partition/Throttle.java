@@ -6,6 +6,9 @@ import moldau.base.Clock;
 /// How many bytes a second may pass, measured over the last samples (KIP-73). Bytes that were moved
 /// are recorded after the fact, so one answer may go over; then nothing more moves until the rate
 /// has come down. Shared by loops, and touched for throttled replicas only.
+///
+/// The samples forget what is older than their window, however large it was. So what the throttle itself let through
+/// is also kept as a debt, which only time pays off: a batch of many windows' worth is waited for in full.
 public final class Throttle {
     /// No limit.
     public static final long NONE = Long.MAX_VALUE;
@@ -16,6 +19,9 @@ public final class Throttle {
     private long current;
     private long firstNanos = Long.MIN_VALUE;
     private volatile long perSecond = NONE;
+    /// Bytes that were let through and are not paid off at `paidNanos`; below 0, a credit of at most one window.
+    private double debt;
+    private long paidNanos;
 
     /// @param samples `replication.quota.window.num`
     /// @param sampleSeconds `replication.quota.window.size.seconds`
@@ -28,10 +34,33 @@ public final class Throttle {
     }
 
     /// @param perSecond bytes; [#NONE] for no limit
-    public void limit(long perSecond) {
+    public synchronized void limit(long perSecond) {
+        if (this.perSecond == NONE) {
+            debt = 0;
+            paidNanos = clock.nowNanos();
+        } else {
+            pay();
+        }
         this.perSecond = perSecond;
     }
 
+    /// The most bytes worth asking for at once, for one partition. A batch that is larger still passes whole.
+    public int portionBytes() {
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, windowBytes()));
+    }
+
+    /// Counts bytes that this throttle let through.
+    public void charge(long moved) {
+        if (perSecond == NONE) return;
+        synchronized (this) {
+            record(moved);
+            pay();
+            debt += moved;
+        }
+    }
+
+    /// Counts bytes of a replica in sync, which are never held back. They leave no debt: a busy hour would else stop
+    /// the replicas that catch up for hours after it.
     public void record(long moved) {
         if (perSecond == NONE) return;
         synchronized (this) {
@@ -41,7 +70,21 @@ public final class Throttle {
     }
 
     public boolean isExceeded() {
-        return perSecond != NONE && measured() > perSecond;
+        if (perSecond == NONE) return false;
+        synchronized (this) {
+            pay();
+            return measured() > perSecond || debt > 0;
+        }
+    }
+
+    private void pay() {
+        long now = clock.nowNanos();
+        debt = Math.max(-windowBytes(), debt - perSecond * ((now - paidNanos) / 1e9));
+        paidNanos = now;
+    }
+
+    private double windowBytes() {
+        return perSecond * (bytes.length * (sampleNanos / 1e9));
     }
 
     /// Bytes that passed in a second lately; 0 without a limit, when nothing is throttled.

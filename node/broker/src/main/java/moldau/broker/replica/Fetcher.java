@@ -74,7 +74,8 @@ final class Fetcher {
             if (!each.isCurrent()) continue;
             current.add(each);
             if (each.mayBeAsked(nowMs)) {
-                if (!isThrottled(each)) ready.add(each);
+                each.isThrottled = isThrottled(each);
+                if (!each.isThrottled || !all.shard().throttles().following().isExceeded()) ready.add(each);
                 else resumesMs = Math.min(resumesMs, nowMs + THROTTLED_PAUSE_MS);
             }
             else if (!each.following.mayFetch(nowMs)) {
@@ -92,10 +93,9 @@ final class Fetcher {
         }
     }
 
-    /// We copy too fast what may be slow: a replica that is not in sync (KIP-73).
+    /// Whether the throttle may hold this replica back: only one that is not in sync (KIP-73).
     private boolean isThrottled(Followed one) {
         if (!one.partition.isFollowingThrottled()) return false;
-        if (!all.shard().throttles().following().isExceeded()) return false;
         PartitionImage image = all.shard().image().partition(
                 one.partition.topicId(), one.partition.name().partition());
         return image == null || !image.isr().has(all.self().id());

@@ -15,6 +15,8 @@ final class Followed extends FetchSession.Member implements Copy {
     final Following following;
     /// Part of a request that is not answered.
     boolean isAsked;
+    /// Whether the follower's throttle may hold it back, as of the latest request.
+    boolean isThrottled;
     final Hindrance hindrance = new Hindrance();
 
     // What the leader heard last.
@@ -43,7 +45,9 @@ final class Followed extends FetchSession.Member implements Copy {
     }
 
     @Override
-    protected boolean note(int bytesMax) {
+    protected boolean note(int unthrottledMax) {
+        int bytesMax = isThrottled
+                ? Math.min(unthrottledMax, partition.shard().throttles().following().portionBytes()) : unthrottledMax;
         Log log = partition.log();
         isAsked = true;
         boolean same = fetchOffset == log.endOffset() && startOffset == log.earliestOffset()

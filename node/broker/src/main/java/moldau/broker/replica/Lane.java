@@ -152,7 +152,9 @@ final class Lane {
             fetched(of);
             return;
         }
-        if (of.partition.isFollowingThrottled()) {
+        if (of.isThrottled) {
+            all.shard().throttles().following().charge(records.remaining());
+        } else if (of.partition.isFollowingThrottled()) {
             all.shard().throttles().following().record(records.remaining());
         }
         switch (of.partition.appendCopy(records)) {

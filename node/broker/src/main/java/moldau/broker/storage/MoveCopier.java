@@ -147,7 +147,7 @@ final class MoveCopier {
         }
         Disk.Slice slice;
         try {
-            slice = move.piece(PIECE_BYTES);
+            slice = move.piece(Math.min(PIECE_BYTES, shard.throttles().moving().portionBytes()));
         } catch (DiskFault fault) {
             shard.broken(move.partition, fault);
             if (fault.kind() == DiskFault.Kind.ROTTEN) damaged(move);
@@ -198,7 +198,7 @@ final class MoveCopier {
 
     private void took(LogMove move, LogMove.Taken taken, long bytes) {
         switch (taken) {
-            case WELL -> shard.throttles().moving().record(bytes);
+            case WELL -> shard.throttles().moving().charge(bytes);
             case NO_ROOM -> pause();
             case DAMAGED, UNREADABLE -> damaged(move);
         }

@@ -1,5 +1,6 @@
 package moldau.broker.partition;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -71,6 +72,56 @@ class ThrottleTest {
             throttle.record(900);
             assertFalse(throttle.isExceeded(), "after " + i + " seconds");
         }
+    }
+
+    @Test
+    void aBatchOfManyWindowsIsWaitedForInFull() {
+        throttle.limit(10);
+
+        throttle.charge(1_000_000);
+
+        clock.nanos += 99_990 * SECOND;
+        assertTrue(throttle.isExceeded());
+        clock.nanos += 10 * SECOND;
+        assertFalse(throttle.isExceeded());
+    }
+
+    @Test
+    void whateverTheSizeOfBatchesTheRateHoldsAndIsReached() {
+        for (int batchBytes : new int[] {200, 5_000, 300_000}) {
+            var fresh = new Throttle(clock, 11, 1);
+            fresh.limit(1_000);
+            long moved = 0;
+            for (int tenths = 0; tenths < 36_000; tenths++, clock.nanos += SECOND / 10) {
+                if (fresh.isExceeded()) continue;
+                fresh.charge(batchBytes);
+                moved += batchBytes;
+            }
+            assertTrue(moved >= 3_400_000 && moved <= 3_600_000 + batchBytes, moved + " in batches of " + batchBytes);
+        }
+    }
+
+    @Test
+    void aHigherLimitPaysTheDebtFasterAndNoLimitForgetsIt() {
+        throttle.limit(10);
+        throttle.charge(1_000_000);
+
+        throttle.limit(2_000_000);
+        clock.nanos += SECOND;
+        assertFalse(throttle.isExceeded());
+
+        throttle.charge(1L << 40);
+        throttle.limit(Throttle.NONE);
+        clock.nanos += 11 * SECOND;
+        throttle.limit(10);
+        assertFalse(throttle.isExceeded());
+    }
+
+    @Test
+    void noMoreThanAWindowIsAskedForAtOnce() {
+        assertEquals(Integer.MAX_VALUE, throttle.portionBytes());
+        throttle.limit(10);
+        assertEquals(110, throttle.portionBytes());
     }
 
     @Test
