@@ -117,12 +117,6 @@ final class Segment {
         return maxTimestampMs;
     }
 
-    /// Last offset of the batch that has [#maxTimestamp].
-    long maxTimestampOffset(Workbench bench) {
-        maxTimestamp(bench);
-        return maxTimestampOffset;
-    }
-
     /// When it was written last, for retention: its largest timestamp or else the file's time.
     long newestMs(Workbench bench) {
         long timestamp = maxTimestamp(bench);
@@ -235,13 +229,14 @@ final class Segment {
     /// alone.
     void close(Workbench bench) {
         if (!changed) return;
-        changed = false;
         if (size(bench) > 0) timeIndex.append(bench, maxTimestamp(bench), maxTimestampOffset);
         index.entries.store(bench, true);
         timeIndex.entries.store(bench, true);
         if (txnIndex != null && !txnIndex.store(bench)) {
             throw new DiskFault(DiskFault.Kind.FULL, "no space for " + txnIndex.handle.path, null);
         }
+        // Only now: an attempt that found the disk full has to be repeated, or aborted records would be shown.
+        changed = false;
     }
 
     /// After [#close]: brings the indexes to the platter. Blocks.

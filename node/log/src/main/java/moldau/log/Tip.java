@@ -102,7 +102,7 @@ final class Tip {
         Batches batches = log.bench().batches.over(buffer);
         batches.next();
         if (origin != Origin.QUORUM && batches.batch().hasProducerId()) {
-            Appended refused = log.producers().check(batches.batch(), origin);
+            Appended refused = log.producers().check(batches.batch(), origin, nextOffset);
             if (refused != null) return refused;
         }
         at.appendTimeMs = log.settings().appendTime() && origin != Origin.QUORUM ? nowMs : -1;
@@ -164,7 +164,11 @@ final class Tip {
         boolean hasRoom = isWithin
             ? rollTo(batch.baseOffset(), nowMs)
             : makeRoom(batch.size(), batch, batch.baseOffset(), nowMs);
-        if (!hasRoom) return Appended.Refused.DISK_FULL;
+        if (!hasRoom) {
+            // A follower calls write after every append, and learns there that the rest of the buffer is missing.
+            lost = true;
+            return Appended.Refused.DISK_FULL;
+        }
         long first = Math.max(batch.baseOffset(), nextOffset);
         if (batch.leaderEpoch() > epochs.latest()) epochs.begin(batch.leaderEpoch(), first);
         if (at.batches == 0) at.baseOffset = first;
@@ -294,7 +298,7 @@ final class Tip {
             return true;
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-            lost = true;
+            // Nothing gathered is lost, so nobody owes a call of write, and the next append must try again.
             return false;
         }
     }

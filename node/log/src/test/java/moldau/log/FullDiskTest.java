@@ -85,6 +85,26 @@ final class FullDiskTest {
         assertEquals("z", values(log).getLast());
     }
 
+    /// A leader calls `write` only for what was taken, and retention never does.
+    @Test
+    void aSegmentThatCouldNotBeBegunLeavesNoRefusalBehind() {
+        append(log, Written.transactional(2, 0, 0, "open"));
+        leave(0);
+        log.appendAsLeader(Written.marker(false, 2, 0), 0, Origin.COORDINATOR, NOW);
+        // The marker fits, and its entry in the index of aborted transactions does not.
+        leave(Written.marker(false, 2, 0).remaining());
+        assertTrue(log.write());
+
+        assertFalse(log.roll(NOW));
+        assertEquals(Appended.Refused.DISK_FULL, log.appendAsLeader(batch("x".repeat(300)), 0, Origin.CLIENT, NOW));
+        disk.ills().sizeBytes(TEBIBYTE);
+
+        assertInstanceOf(Appended.At.class, append(log, batch("y".repeat(300))));
+        assertEquals(List.of("open", "y".repeat(300)), values(log));
+        Written.close(log);
+        assertEquals(1, Written.reopened(disk, SMALL, OpeningHints.clean(NOW)).abortedTransactions(0, 3).size());
+    }
+
     @Test
     void aFullDiskAtEveryByteLeavesAConsistentLog() {
         for (int room = 0; room < 1500; room += 7) {

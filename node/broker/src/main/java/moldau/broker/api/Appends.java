@@ -13,6 +13,7 @@ import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.batch.ProducerStamp;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 
@@ -80,8 +81,8 @@ final class Appends {
                     "a transaction without a transactional id");
             return;
         }
-        Batch head = new Batch().wrap(records);
-        if (partition.log().producers().hasOpenTransaction(head.producerId(), head.producerEpoch())) {
+        ProducerStamp head = part.stamp();
+        if (partition.log().producers().hasOpenTransaction(head.producerId(), head.epoch())) {
             admitted(part, partition, records);
             return;
         }
@@ -92,7 +93,7 @@ final class Appends {
         }
         copy.bytes().put(records.duplicate()).flip();
         var writer = new Participation.Writer(
-                part.transactionalId(), head.producerId(), head.producerEpoch(), part.version() >= JOINS_SINCE);
+                part.transactionalId(), head.producerId(), head.epoch(), part.version() >= JOINS_SINCE);
         participation.ask(partition, writer, verdict -> {
             if (verdict != Errors.NONE) {
                 refuse(part, partition, TransactionErrors.ofProduce(verdict, part.version()),
@@ -127,7 +128,10 @@ final class Appends {
                 ByteBuffer batch = yes.buffer();
                 batch.limit(yes.position() + yes.size()).position(yes.position());
                 try {
-                    outcome(part, partition, partition.append(batch, Origin.CLIENT), bytes);
+                    Appended appended = overtakes(part, partition, batch)
+                            ? new Appended.OutOfOrder(0, part.stamp().sequence())
+                            : partition.append(batch, Origin.CLIENT);
+                    outcome(part, partition, appended, bytes);
                 } catch (DiskFault fault) {
                     shard.broken(partition, fault);
                     part.refuse(Errors.KAFKA_STORAGE_ERROR, fault.getMessage());
@@ -136,6 +140,14 @@ final class Appends {
                 if (yes.rebuilt()) shard.writeGathered();
             }
         }
+    }
+
+    /// Whether a producer that the log does not know sends a later batch although its first is known to be missing.
+    /// A transaction that partitions join by themselves has an epoch of its own, so its sequences start at 0 (KIP-890).
+    private static boolean overtakes(Producing.Part part, Partition partition, ByteBuffer batch) {
+        ProducerStamp stamp = part.stamp();
+        if (stamp.sequence() <= 0 || partition.log().producers().epoch(stamp.producerId()) >= 0) return false;
+        return part.version() >= JOINS_SINCE && Batch.beginsTransactional(batch) || part.isFirstBatchAwaited();
     }
 
     private void outcome(Producing.Part part, Partition partition, Appended outcome, int bytes) {

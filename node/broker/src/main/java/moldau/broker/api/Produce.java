@@ -22,12 +22,14 @@ public final class Produce implements Handler {
     private final Shards shards;
     private final Appends[] appends;
     private final ProduceAnswers answers;
+    private final FirstBatches firstBatches;
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
     Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds) {
         this.shards = shards;
         this.answers = answers;
+        this.firstBatches = new FirstBatches(shards.at(0).clock());
         this.appends = new Appends[shards.count()];
         for (int i = 0; i < appends.length; i++) {
             appends[i] = new Appends(shards.at(i), participations[i], schemaIds);
@@ -38,7 +40,7 @@ public final class Produce implements Handler {
     public void handle(Request request, Responder responder) {
         ProduceRequest body = Bodies.read(request, ProduceRequest::read);
         Shard home = shards.on(request.loop());
-        var producing = new Producing(request, body, responder, home, answers);
+        var producing = new Producing(request, body, responder, home, answers, firstBatches);
         boolean legalAcks = body.acks() == -1 || body.acks() == 0 || body.acks() == 1;
         for (ProduceRequest.Topic topic : body.topicData()) {
             TopicImage image = request.version() >= TOPIC_IDS
@@ -46,7 +48,7 @@ public final class Produce implements Handler {
                     : home.image().topic(topic.name());
             short wrong = !legalAcks ? Errors.INVALID_REQUIRED_ACKS : check(request, topic, image);
             for (ProduceRequest.Partition row : topic.partitionData()) {
-                Producing.Part part = producing.part(row.index());
+                Producing.Part part = producing.part(topic, row);
                 if (wrong != Errors.NONE) part.refuse(wrong, null);
                 else hand(part, image, row, request, home);
             }

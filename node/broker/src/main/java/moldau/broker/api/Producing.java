@@ -12,6 +12,7 @@ import moldau.broker.partition.Waiter;
 import moldau.log.Appended;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
+import moldau.wire.batch.ProducerStamp;
 import moldau.wire.batch.Validated;
 import moldau.wire.message.ProduceRequest;
 
@@ -30,6 +31,7 @@ final class Producing {
     private final Responder responder;
     private final Shard home;
     private final ProduceAnswers answers;
+    private final FirstBatches firstBatches;
     private final ArrayList<Part> parts = new ArrayList<>(1);
     private int missing;
     private boolean allHanded;
@@ -38,12 +40,13 @@ final class Producing {
 
     Producing(
             Request request, ProduceRequest body, Responder responder, Shard home,
-            ProduceAnswers answers) {
+            ProduceAnswers answers, FirstBatches firstBatches) {
         this.request = request;
         this.body = body;
         this.responder = responder;
         this.home = home;
         this.answers = answers;
+        this.firstBatches = firstBatches;
     }
 
     ProduceRequest body() {
@@ -55,8 +58,8 @@ final class Producing {
     }
 
     /// The next partition's share, in the order of the request.
-    Part part(int index) {
-        var part = new Part(index);
+    Part part(ProduceRequest.Topic asked, ProduceRequest.Partition row) {
+        var part = new Part(asked, row.index(), ProducerStamp.of(row.records()));
         parts.add(part);
         missing++;
         return part;
@@ -110,7 +113,9 @@ final class Producing {
 
     /// One partition's share. Filled on the partition's loop, read on the connection's.
     final class Part implements Waiter {
+        private final ProduceRequest.Topic asked;
         private final int index;
+        private final ProducerStamp stamp;
         private TopicImage topic;
         private Partition partition;
         private long lastOffset = -1;
@@ -122,8 +127,19 @@ final class Producing {
         long startOffset = -1;
         List<Validated.RecordError> recordErrors = List.of();
 
-        Part(int index) {
+        Part(ProduceRequest.Topic asked, int index, ProducerStamp stamp) {
+            this.asked = asked;
             this.index = index;
+            this.stamp = stamp;
+        }
+
+        ProducerStamp stamp() {
+            return stamp;
+        }
+
+        /// Whether the first batch of this one's producer was refused, and is still to come again.
+        boolean isFirstBatchAwaited() {
+            return firstBatches.isAwaited(asked, index, stamp);
         }
 
         int index() {
@@ -159,6 +175,7 @@ final class Producing {
         void refuse(short error, String message) {
             this.error = error;
             this.message = message;
+            if (Errors.retriable(error)) firstBatches.refused(asked, index, stamp);
             done(this);
         }
 
