@@ -60,7 +60,7 @@ public final class Consumer implements AutoCloseable {
     private final Leaders leaders;
     private final Settings settings;
     private final ConsumerObserver observer;
-    private final ConsumerInbox inbox = new ConsumerInbox();
+    private final ConsumerInbox inbox;
     private final RecordFetcher fetching;
     private final PartitionHandover handover;
     private final GroupMember member;
@@ -79,6 +79,7 @@ public final class Consumer implements AutoCloseable {
         this.links = links;
         this.settings = settings;
         this.observer = observer;
+        this.inbox = new ConsumerInbox(links.failure());
         this.leaders = new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS));
         var context = new ConsumerContext(links, leaders, inbox, settings, observer);
         var coordinator = new CoordinatorFinder(context);
@@ -539,6 +540,11 @@ public final class Consumer implements AutoCloseable {
         long deadlineMs = links.nowMs() + Math.min(timeout.toMillis(), msMax);
         commits.beginClosing();
         try {
+            if (links.failure().hasHappened()) {
+                // Nothing can be sent any more. The group removes the member when its session ends.
+                if (member.isSubscribed()) handover.lose();
+                return;
+            }
             if (member.isSubscribed()) leave(how, deadlineMs);
             else handover.commitAndWait(deadlineMs);
             commits.awaitAll(deadlineMs);

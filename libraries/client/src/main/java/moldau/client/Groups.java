@@ -226,15 +226,24 @@ public final class Groups {
     public record Committed(long offset, int leaderEpoch, String metadata) {}
 
     public Map<TopicPartition, Committed> committed(String group) {
-        return committed(group, false);
+        return committed(group, false, null);
     }
 
-    /// As above, and waits for transactions that are just committing offsets.
+    /// As above, and waits for transactions that are just committing offsets. A broker does not mention a partition
+    /// whose first offset is being committed unless it is asked for that partition: see
+    /// [#committedStable(String, Collection)].
     public Map<TopicPartition, Committed> committedStable(String group) {
+        return committedStable(group, null);
+    }
+
+    /// What the group has committed of these partitions, once no transaction is committing offsets of them.
+    ///
+    /// @param partitions null for all that have a committed offset
+    public Map<TopicPartition, Committed> committedStable(String group, Collection<TopicPartition> partitions) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
             try {
-                return committed(group, true);
+                return committed(group, true, partitions == null ? null : byTopic(partitions));
             } catch (Refused refused) {
                 boolean again = refused.code() == Errors.UNSTABLE_OFFSET_COMMIT && links.nowMs() < deadlineMs;
                 if (!again || !links.pause()) throw refused;
@@ -242,9 +251,19 @@ public final class Groups {
         }
     }
 
-    private Map<TopicPartition, Committed> committed(String group, boolean isStable) {
+    private static List<OffsetFetchRequest.GroupTopic> byTopic(Collection<TopicPartition> partitions) {
+        var indexes = new TreeMap<String, List<Integer>>();
+        for (TopicPartition each : partitions) {
+            indexes.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
+        }
+        return indexes.entrySet().stream().map(each -> OffsetFetchRequest.GroupTopic.DEFAULT
+                .withName(each.getKey()).withPartitionIndexes(each.getValue())).toList();
+    }
+
+    private Map<TopicPartition, Committed> committed(
+            String group, boolean isStable, List<OffsetFetchRequest.GroupTopic> topics) {
         var request = OffsetFetchRequest.DEFAULT.withRequireStable(isStable)
-                .withGroups(List.of(OffsetFetchRequest.Group.DEFAULT.withGroupId(group).withTopics(null)));
+                .withGroups(List.of(OffsetFetchRequest.Group.DEFAULT.withGroupId(group).withTopics(topics)));
         var answer = ask(group, request, BY_NAME_MAX, OffsetFetchResponse.class);
         var result = only(group, answer.groups(), OffsetFetchResponse.Group::groupId);
         Refused.check(result.errorCode(), "group " + group, null);

@@ -168,6 +168,7 @@ public final class Producer implements AutoCloseable {
     public void flush() {
         if (engine.isInCallback()) throw new IllegalStateException("flush() in a callback would wait for itself");
         engine.flush().join();
+        engine.links().failure().check();
     }
 
     /// Lets what is held leave now, rather than when it has waited for `linger.ms`. Does not wait for answers.

@@ -130,6 +130,7 @@ final class ScriptedGroup {
     private OffsetCommitResponse committed(OffsetCommitRequest request, short error) {
         if (error == Errors.NONE) taken.add(request.topics().getFirst().partitions().getFirst().committedOffset());
         return OffsetCommitResponse.DEFAULT.withTopics(List.of(OffsetCommitResponse.Topic.DEFAULT.withName("t")
+                .withTopicId(request.topics().getFirst().topicId())
                 .withPartitions(List.of(OffsetCommitResponse.Partition.DEFAULT.withErrorCode(error)))));
     }
 

@@ -142,7 +142,7 @@ final class GroupCalls {
     private Map<TopicPartition, OffsetAndMetadata> committed(
             String group, boolean isStable, Collection<TopicPartition> wanted) {
         return GroupViews.offsets(
-                isStable ? engine.groups().committedStable(group) : engine.groups().committed(group), wanted);
+                isStable ? engine.groups().committedStable(group, wanted) : engine.groups().committed(group), wanted);
     }
 
     AlterConsumerGroupOffsetsResult alterConsumerGroupOffsets(

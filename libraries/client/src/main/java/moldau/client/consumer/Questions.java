@@ -35,7 +35,8 @@ final class Questions {
     Map<TopicPartition, OffsetAndMetadata> committed(
             String groupId, Set<TopicPartition> partitions, Duration timeout) {
         if (partitions.isEmpty()) return Map.of();
-        var all = patience.ask(timeout, "committed offsets", () -> admin.groups().committedStable(groupId));
+        List<TopicPartition> asked = List.copyOf(partitions);
+        var all = patience.ask(timeout, "committed offsets", () -> admin.groups().committedStable(groupId, asked));
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (TopicPartition each : partitions) {
             var committed = all.get(each);

@@ -4,6 +4,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import moldau.client.Unreachable;
+import moldau.client.net.ClientFailure;
 
 /// What is heard on the loop and has to be done on the consumer's thread. Any thread adds; only the consumer's runs
 /// and waits.
@@ -14,6 +15,13 @@ public final class ConsumerInbox {
     private final ConcurrentLinkedQueue<Runnable> answers = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<Runnable> forPoll = new ConcurrentLinkedQueue<>();
     private final Semaphore news = new Semaphore(0);
+    private final ClientFailure failure;
+
+    /// @param failure is thrown by every call that runs or waits, once it has happened
+    public ConsumerInbox(ClientFailure failure) {
+        this.failure = failure;
+        failure.onFailure(this::nudge);
+    }
 
     /// Adds what any call may do that looks for a position.
     public void add(Runnable answer) {
@@ -41,7 +49,8 @@ public final class ConsumerInbox {
         run(forPoll);
     }
 
-    private static void run(ConcurrentLinkedQueue<Runnable> tray) {
+    private void run(ConcurrentLinkedQueue<Runnable> tray) {
+        failure.check();
         for (Runnable next = tray.poll(); next != null; next = tray.poll()) next.run();
     }
 
@@ -49,10 +58,12 @@ public final class ConsumerInbox {
     ///
     /// @throws Unreachable if the thread is interrupted
     public void await(long ms) {
+        failure.check();
         try {
             if (news.tryAcquire(ms, TimeUnit.MILLISECONDS)) news.drainPermits();
         } catch (InterruptedException e) {
             throw Unreachable.interrupted();
         }
+        failure.check();
     }
 }

@@ -14,10 +14,12 @@ import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Random;
 import moldau.base.World;
+import moldau.base.os.LibraryWorld;
 import moldau.base.os.OsWorld;
 import moldau.base.settings.Settings;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.common.KafkaException;
 import moldau.client.config.ConnectionSettings;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
@@ -48,6 +50,7 @@ public final class Links implements AutoCloseable {
     /// The world to close with us; null where it was lent.
     private final OsWorld own;
     private final Loop loop;
+    private final ClientFailure failure;
     private final List<Endpoint> bootstrap;
     /// Null among brokers.
     private final Controllers controllers;
@@ -82,10 +85,11 @@ public final class Links implements AutoCloseable {
         this.timeoutMs = timeoutMs;
         this.network = world.network();
         this.loop = world.loops().data(0);
+        this.failure = new ClientFailure(world, clientId);
     }
 
     private static OsWorld realWorld() {
-        return new OsWorld(OsWorld.Options.standard().withName("moldau-client").withLoops(1).withWorkers(1));
+        return new LibraryWorld("moldau-client");
     }
 
     /// The links a client's settings ask for.
@@ -167,6 +171,11 @@ public final class Links implements AutoCloseable {
         return patience;
     }
 
+    /// Whether the client has failed for good, and the futures that fail with it.
+    public ClientFailure failure() {
+        return failure;
+    }
+
     public LinkTally tally() {
         return tally;
     }
@@ -213,7 +222,8 @@ public final class Links implements AutoCloseable {
     /// As above, giving the connection up when no answer came in `timeoutMs`.
     public CompletableFuture<Response> ask(
             Endpoint at, Request request, short versionMax, long timeoutMs) {
-        var answer = new CompletableFuture<Response>();
+        CompletableFuture<Response> answer = failure.future();
+        if (answer.isDone()) return answer;
         if (closed) {
             answer.completeExceptionally(new Unreachable("the client is closed"));
             return answer;
@@ -228,7 +238,7 @@ public final class Links implements AutoCloseable {
 
             @Override
             public void unanswered(Silence why) {
-                answer.completeExceptionally(failure(at, request, why));
+                answer.completeExceptionally(failure.hasHappened() ? failure.exception() : failure(at, request, why));
             }
         }));
         return answer;
@@ -248,17 +258,17 @@ public final class Links implements AutoCloseable {
     ///
     /// @return exceptionally with what the last one came to
     public CompletableFuture<Response> askSomebody(Request request, List<Endpoint> candidates) {
-        var done = new CompletableFuture<Response>();
+        CompletableFuture<Response> done = failure.future();
         askSomebody(request, soonestFirst(candidates), 0, done);
         return done;
     }
 
     private void askSomebody(
             Request request, List<Endpoint> candidates, int index, CompletableFuture<Response> done) {
-        ask(candidates.get(index), request).whenComplete((response, failure) -> {
-            if (failure == null) done.complete(response);
+        ask(candidates.get(index), request).whenComplete((response, why) -> {
+            if (why == null) done.complete(response);
             else if (index + 1 < candidates.size()) askSomebody(request, candidates, index + 1, done);
-            else done.completeExceptionally(failure);
+            else done.completeExceptionally(why);
         });
     }
 
@@ -364,10 +374,12 @@ public final class Links implements AutoCloseable {
         try {
             return answer.get(Math.max(1, deadlineMs - nowMs()), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
+            failure.check();
             throw new Unreachable("no answer within " + timeoutMs + " ms");
         } catch (InterruptedException e) {
             throw Unreachable.interrupted();
         } catch (ExecutionException e) {
+            failure.check();
             if (e.getCause() instanceof RuntimeException cause) throw cause;
             throw new IllegalStateException(e.getCause());
         }
@@ -433,23 +445,27 @@ public final class Links implements AutoCloseable {
     public Map<Api, ApiVersionsResponse.ApiVersion> versions(Endpoint at) {
         // Any request makes the link ask first; a cluster is described by controllers, too.
         await(ask(at, DescribeClusterRequest.DEFAULT));
-        var found = new CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>>();
+        CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> found = failure.future();
         loop.insist(() -> found.complete(link(at, "").versions()));
         return await(found);
     }
 
     @Override
     public void close() {
-        var done = new CompletableFuture<Void>();
+        CompletableFuture<Void> done = failure.future();
         closed = true;
         try {
             if (loop.post(() -> {
                 for (Link each : links.values()) each.close();
                 done.complete(null);
             })) await(done, nowMs() + Math.max(timeoutMs, CLOSE_MS_LEAST));
+        } catch (KafkaException failed) {
+            // A client that has failed has closed its connections.
+            if (!failure.hasHappened()) throw failed;
         } finally {
             security.close();
             if (own != null) own.close();
+            failure.close();
         }
     }
 }

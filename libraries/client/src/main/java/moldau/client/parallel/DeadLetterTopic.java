@@ -2,34 +2,96 @@ package moldau.client.parallel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.concurrent.ExecutionException;
+import moldau.client.common.KafkaException;
+import moldau.client.common.errors.CorruptRecordException;
+import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.RecordBatchTooLargeException;
+import moldau.client.common.errors.RecordTooLargeException;
+import moldau.client.common.errors.RetriableException;
+import moldau.client.common.header.Header;
+import moldau.client.common.header.internals.RecordHeader;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.Producer;
 import moldau.client.producer.ProducerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Where records go that have failed `attempts` times: their own bytes and headers, and headers that say whence and
 /// why, named as those of a share group's dead letters.
 record DeadLetterTopic(Producer<byte[], byte[]> producer, String name, int attempts) {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterTopic.class);
     private static final String HEADER = "__dlq.errors.";
     /// An exception may quote the whole record, which would make the letter too large to be sent.
     private static final int MESSAGE_CHARS_MAX = 1000;
 
     /// Returns when the broker has the letter. Its time is now, lest retention take an old record at once.
+    ///
+    /// A record that just fitted into its own topic may not fit with the added headers. It is then sent with only the
+    /// headers that say where it came from, or with none of them. The record's own bytes are never cut.
     void send(ConsumerRecord<byte[], byte[]> record, String group, Exception why)
+            throws InterruptedException, ExecutionException {
+        String message = why.toString();
+        List<Header> all = List.of(header("topic", record.topic()), header("partition", record.partition()),
+                header("offset", record.offset()), header("group", group), header("delivery.count", attempts),
+                header("message", message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX))));
+        if (fits(record, all)) return;
+        List<Header> origin = all.subList(0, 3);
+        if (!fits(record, origin)) send(record, List.of());
+        LOG.warn("The dead letter for {} was too large for topic {} and was written without some or all of its {}*"
+                + " headers. The record failed with: {}", place(record), name, HEADER, message);
+    }
+
+    private boolean fits(ConsumerRecord<byte[], byte[]> record, List<Header> added)
+            throws InterruptedException, ExecutionException {
+        try {
+            send(record, added);
+            return true;
+        } catch (ExecutionException | KafkaException e) {
+            if (isTooLarge(e)) return false;
+            throw e;
+        }
+    }
+
+    private void send(ConsumerRecord<byte[], byte[]> record, List<Header> added)
             throws InterruptedException, ExecutionException {
         var letter = new ProducerRecord<>(name, record.key(), record.value());
         record.headers().forEach(letter.headers()::add);
-        String message = why.toString();
-        add(letter, "topic", record.topic());
-        add(letter, "partition", record.partition());
-        add(letter, "offset", record.offset());
-        add(letter, "group", group);
-        add(letter, "delivery.count", attempts);
-        add(letter, "message", message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)));
+        added.forEach(letter.headers()::add);
         producer.send(letter).get();
     }
 
-    private static void add(ProducerRecord<byte[], byte[]> letter, String header, Object value) {
-        letter.headers().add(HEADER + header, value.toString().getBytes(UTF_8));
+    /// Whether sending the same letter again can succeed. Older brokers call a record corrupt that lacks the key which
+    /// a compacted topic needs.
+    static boolean mayPass(Exception failure) {
+        Throwable why = unwrapped(failure);
+        return why instanceof RetriableException && !(why instanceof CorruptRecordException)
+                || why instanceof InterruptedException || why instanceof InterruptException;
+    }
+
+    /// What stops the consumer when a letter can never be written. Its record stays uncommitted.
+    KafkaException refusal(ConsumerRecord<byte[], byte[]> record, Exception failure) {
+        Throwable why = unwrapped(failure);
+        return new KafkaException("The record at " + place(record) + " cannot be written to the dead-letter topic "
+                + name + ": " + why.getMessage() + (isTooLarge(failure)
+                        ? ". Raise the topic's max.message.bytes and the producer's max.request.size." : ""), why);
+    }
+
+    private static boolean isTooLarge(Exception failure) {
+        Throwable why = unwrapped(failure);
+        return why instanceof RecordTooLargeException || why instanceof RecordBatchTooLargeException;
+    }
+
+    private static Throwable unwrapped(Exception failure) {
+        return failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    private static String place(ConsumerRecord<?, ?> record) {
+        return "offset " + record.offset() + " of " + record.topic() + "-" + record.partition();
+    }
+
+    private static Header header(String name, Object value) {
+        return new RecordHeader(HEADER + name, value.toString().getBytes(UTF_8));
     }
 }

@@ -52,16 +52,21 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
 
     @Override
     public void run() {
-        orFail(() -> {
-            while (!handlers.isStopping()) {
-                learnWhatIsDone();
-                pauseWhatIsFull();
-                poll();
-                commitInTime();
-            }
-        });
-        orFail(() -> onPartitionsRevoked(handlers.ask(WorkSchedule::assignment)));
-        orFail(consumer::close);
+        // Made beforehand, because there may be no memory for them when they are needed.
+        Runnable handOver = () -> onPartitionsRevoked(handlers.ask(WorkSchedule::assignment));
+        Runnable close = consumer::close;
+        orFail(this::pollUntilStopped);
+        orFail(handOver);
+        orFail(close);
+    }
+
+    private void pollUntilStopped() {
+        while (!handlers.isStopping()) {
+            learnWhatIsDone();
+            pauseWhatIsFull();
+            poll();
+            commitInTime();
+        }
     }
 
     private void orFail(Runnable step) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,8 +71,12 @@ final class HandlerThreads {
             isDone = attempt(held);
         } catch (RuntimeException | Error e) {
             fail(e);
-        } finally {
+        }
+        try {
             ended(held, isDone);
+        } catch (RuntimeException | Error e) {
+            // The records behind this one would wait for ever.
+            fail(e);
         }
     }
 
@@ -93,7 +98,10 @@ final class HandlerThreads {
         try {
             deadLetters.send(held.record, group, held.lastStraw);
             return true;
-        } catch (Exception e) {
+        } catch (ExecutionException | InterruptedException | RuntimeException e) {
+            if (!DeadLetterTopic.mayPass(e) && ask(schedule -> schedule.counts(held))) {
+                throw deadLetters.refusal(held.record, e);
+            }
             warn("Sending to the dead-letter topic " + deadLetters.name(), held, e);
             return false;
         }
@@ -161,7 +169,11 @@ final class HandlerThreads {
         stop();
         if (failure != null) return;
         failure = why;
-        LOG.error("The parallel consumer of group {} stops", group, why);
+        try {
+            LOG.error("The parallel consumer of group {} stops", group, why);
+        } catch (OutOfMemoryError _) {
+            // The consumer must still be closed, and ParallelConsumer.await reports the failure.
+        }
     }
 
     /// The first thing that could not be got over; null if there was none.

@@ -56,7 +56,7 @@ public final class ParallelConsumer implements AutoCloseable {
     /// Waits until the consumer has ended: by [#close], or by itself.
     ///
     /// @throws KafkaException if it has failed, with the reason as its cause: the cluster refuses something for good,
-    ///     or a handler has thrown an `Error`
+    ///     a dead letter included, or a handler has thrown an `Error`
     public void await() throws InterruptedException {
         poller.join();
         Throwable failure = handlers.failure();

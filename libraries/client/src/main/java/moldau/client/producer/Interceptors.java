@@ -32,8 +32,7 @@ final class Interceptors<K, V> implements AutoCloseable {
         for (ProducerInterceptor<K, V> each : all) {
             try {
                 each.onAcknowledgement(metadata, why, headers);
-            } catch (Throwable e) {
-                // An Error too: on the producer's thread nobody could take it, and the callback is still to come.
+            } catch (Exception | AssertionError e) {
                 LOG.warn("{} failed when it heard of {}", each.getClass().getName(), metadata, e);
             }
         }

@@ -290,7 +290,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
 
     /// Waits until everything that was sent is written or has failed, and its callbacks have run.
     ///
-    /// @throws KafkaException in a callback, where it would wait for itself
+    /// @throws KafkaException in a callback, where it would wait for itself, or if the producer has failed
     @Override
     public void flush() {
         if (engine.isInCallback()) {
@@ -299,6 +299,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         long beganNanos = System.nanoTime();
         try {
             engine.flush().get();
+            engine.links().failure().check();
         } catch (InterruptedException e) {
             throw new InterruptException("flush() was interrupted; its records are still being sent", e);
         } catch (ExecutionException impossible) {

@@ -54,6 +54,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     @Override
     public void written(TopicPartition partition, long offset, long timestampMs) {
+        // A producer that ran out of memory while it told this record tells it again.
+        if (isDone()) return;
         this.partition = partition;
         this.offset = offset;
         this.timestampMs = timestampMs;
@@ -62,7 +64,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     @Override
     public void refused(RuntimeException why) {
-        failed(Translation.of(why));
+        if (!isDone()) failed(Translation.of(why));
     }
 
     /// @param why as the program is to see it
@@ -85,11 +87,17 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     /// Callbacks come before those who wait, as a program that got the future's result may end.
     private void tell(int outcome) {
+        RecordMetadata metadata = interceptors == null && callback == null ? null : metadata();
         try {
-            if (interceptors != null) interceptors.told(metadata(), why, headers);
-            if (callback != null) callback.onCompletion(metadata(), why);
-        } catch (Throwable e) {
-            // It is nobody's business but the program's: the records behind this one have callbacks, too.
+            try {
+                if (interceptors != null) interceptors.told(metadata, why, headers);
+            } finally {
+                // Also after an Error of an interceptor, which goes on to fail the producer.
+                if (callback != null) callback.onCompletion(metadata, why);
+            }
+        } catch (Exception | AssertionError e) {
+            // It is nobody's business but the program's: the records behind this one have callbacks, too. Any other
+            // Error says that the JVM or the class path is broken, and fails the producer.
             LOG.error("The callback of a record for {} failed", partition, e);
         } finally {
             state = outcome;

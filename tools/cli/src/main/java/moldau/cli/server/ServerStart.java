@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionException;
 import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
+import moldau.base.os.Bugs;
+import moldau.base.os.LibraryWorld;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
 import moldau.broker.config.NodeSettings;
@@ -112,6 +114,8 @@ public final class ServerStart {
             if (formats) FirstFormat.ifEmpty(settings, clusterId);
             Server server = Server.launch(settings, clusterId);
             ending = new Ending(server);
+            // The console and the registry would stay dead in a node that seems well.
+            LibraryWorld.reportFailuresTo(Bugs.halting());
             ending.onSignal();
             // Commands look for the node's file as soon as its port answers, which is before the console is there.
             CompletableFuture<Long> tookMs = server.node().ready().thenApplyAsync(_ -> {

@@ -8,6 +8,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.CommitIdentity;
+import moldau.wire.Uuid;
 
 /// The commits of one consumer, from when they are asked for until the program is told. They are sent, and told, in
 /// the order in which they were asked for. No I/O, and no lock of its own.
@@ -21,6 +22,8 @@ final class CommitQueue {
     /// One call to commit.
     static final class Commit {
         final Map<TopicPartition, OffsetAndMetadata> offsets;
+        /// By name, the ids of the topics that the offsets were read from, as far as they are known.
+        final Map<String, Uuid> topicIds;
         final CommitIdentity identity;
         final long deadlineMs;
         /// Is given the failure, or null; null for a commit that is waited for.
@@ -30,9 +33,10 @@ final class CommitQueue {
         boolean isDone;
         private long number;
 
-        Commit(Map<TopicPartition, OffsetAndMetadata> offsets, CommitIdentity identity, long deadlineMs,
-                Consumer<RuntimeException> callback) {
+        Commit(Map<TopicPartition, OffsetAndMetadata> offsets, Map<String, Uuid> topicIds, CommitIdentity identity,
+                long deadlineMs, Consumer<RuntimeException> callback) {
             this.offsets = offsets;
+            this.topicIds = topicIds;
             this.identity = identity;
             this.deadlineMs = deadlineMs;
             this.callback = callback;

@@ -2,6 +2,7 @@ package moldau.client.engine.consumer;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,10 @@ import moldau.client.engine.consumer.CommitQueue.Commit;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
+import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
 
@@ -173,8 +176,9 @@ public final class OffsetCommitter {
 
     private Commit add(
             Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Consumer<RuntimeException> callback) {
+        links.failure().check();
         CommitIdentity identity = member.identity();
-        var commit = new Commit(withEpochs(offsets), identity, deadlineMs, callback);
+        var commit = new Commit(withEpochs(offsets), topicIds(offsets), identity, deadlineMs, callback);
         if (!offsets.isEmpty() && identity.refusal() != Errors.NONE) {
             commit.failure = new Refused(identity.refusal(), "group " + context.groupId(),
                     identity == CommitIdentity.JOINING ? "the member is just joining anew; poll, then commit again"
@@ -186,6 +190,25 @@ public final class OffsetCommitter {
             send();
         }
         return commit;
+    }
+
+    /// A commit that names its topic by id cannot reach a later topic of the same name, whose first records the group
+    /// would then skip.
+    private Map<String, Uuid> topicIds(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        var ids = new HashMap<String, Uuid>();
+        for (TopicPartition each : offsets.keySet()) {
+            Uuid id = fetcher.topicIdOf(each);
+            // While only some partitions know of a new topic, the old id counts: the commit fails and skips nothing.
+            if (!id.isZero() && (!ids.containsKey(each.topic()) || isGone(each.topic(), id))) ids.put(each.topic(), id);
+        }
+        return ids;
+    }
+
+    /// Whether the cluster was last heard to have no topic of that name, or another one.
+    private boolean isGone(String topic, Uuid id) {
+        Leaders.Topic heard = context.leaders().topic(topic);
+        if (heard == null) return false;
+        return heard.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION || !heard.id().isZero() && !heard.id().equals(id);
     }
 
     /// Who goes on from there must not ask a leader of an older epoch, which may lack it (KIP-320).
@@ -228,17 +251,19 @@ public final class OffsetCommitter {
     private void send(Endpoint at, Commit commit) {
         CommitIdentity identity = member.renewed(commit.identity);
         long sentMs = links.nowMs();
-        links.ask(at, request(commit.offsets, identity), BY_NAME_MAX).whenComplete((answer, why) -> {
+        OffsetCommitRequest request = request(commit, identity);
+        boolean hasIds = request.topics().size() == commit.topicIds.size();
+        links.ask(at, request, hasIds ? Short.MAX_VALUE : BY_NAME_MAX).whenComplete((answer, why) -> {
             if (why == null) context.observer().took(Timed.COMMIT, links.nowMs() - sentMs);
-            answered(at, commit, identity,
-                    why == null ? refusal((OffsetCommitResponse) answer) : CoordinatorFinder.unchecked(why));
+            answered(at, commit, identity, why == null ? refusal(commit, (OffsetCommitResponse) answer)
+                    : new Refusal(CoordinatorFinder.unchecked(why), false));
         });
     }
 
-    private OffsetCommitRequest request(Map<TopicPartition, OffsetAndMetadata> offsets, CommitIdentity identity) {
+    private OffsetCommitRequest request(Commit commit, CommitIdentity identity) {
         assert identity.refusal() == Errors.NONE : identity;
         var byTopic = new LinkedHashMap<String, List<OffsetCommitRequest.Partition>>();
-        offsets.forEach((partition, next) -> byTopic
+        commit.offsets.forEach((partition, next) -> byTopic
                 .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
                 .add(OffsetCommitRequest.Partition.DEFAULT
                         .withPartitionIndex(partition.partition())
@@ -246,29 +271,57 @@ public final class OffsetCommitter {
                         .withCommittedLeaderEpoch(next.leaderEpoch().orElse(ReadPosition.NO_EPOCH))
                         .withCommittedMetadata(next.metadata())));
         var rows = new ArrayList<OffsetCommitRequest.Topic>();
-        byTopic.forEach((topic, partitions) -> rows.add(
-                OffsetCommitRequest.Topic.DEFAULT.withName(topic).withPartitions(partitions)));
+        byTopic.forEach((topic, partitions) -> rows.add(OffsetCommitRequest.Topic.DEFAULT.withName(topic)
+                .withTopicId(commit.topicIds.getOrDefault(topic, Uuid.ZERO)).withPartitions(partitions)));
         return OffsetCommitRequest.DEFAULT.withGroupId(context.groupId())
                 .withGenerationIdOrMemberEpoch(identity.generation()).withMemberId(identity.memberId())
                 .withGroupInstanceId(identity.instanceId()).withTopics(rows);
     }
 
-    private static Refused refusal(OffsetCommitResponse answer) {
+    /// The first error of an answer.
+    private Refusal refusal(Commit commit, OffsetCommitResponse answer) {
         for (var topic : answer.topics()) {
             for (var row : topic.partitions()) {
                 if (row.errorCode() == Errors.NONE) continue;
-                return new Refused(row.errorCode(), topic.name() + "-" + row.partitionIndex(), null);
+                String name = topic.name().isEmpty() ? nameOf(commit, topic.topicId()) : topic.name();
+                boolean isGone = isTopicGone(commit, name, topic.topicId().isZero(), row.errorCode());
+                return new Refusal(new Refused(row.errorCode(), name + "-" + row.partitionIndex(),
+                        isGone ? "the topic that these offsets were read from no longer exists" : null), isGone);
             }
         }
-        return null;
+        return Refusal.NONE;
+    }
+
+    /// @param why null if the commit was taken
+    /// @param isTopicGone whether the commit is for a topic that was deleted, and so must not be sent again
+    private record Refusal(RuntimeException why, boolean isTopicGone) {
+        static final Refusal NONE = new Refusal(null, false);
+    }
+
+    private static String nameOf(Commit commit, Uuid id) {
+        for (var each : commit.topicIds.entrySet()) if (each.getValue().equals(id)) return each.getKey();
+        return id.toString();
+    }
+
+    /// A coordinator may only not have heard of a new topic yet. A commit by id can wait until the cluster's metadata
+    /// says which it is. A commit by name cannot, because the next try could reach a later topic of that name.
+    private boolean isTopicGone(Commit commit, String topic, boolean wasByName, short error) {
+        Uuid id = commit.topicIds.get(topic);
+        if (id == null) return false;
+        if (wasByName) return error == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        if (error != Errors.UNKNOWN_TOPIC_ID) return false;
+        if (isGone(topic, id)) return true;
+        context.leaders().look(List.of(topic));
+        return false;
     }
 
     /// On the loop.
-    private void answered(Endpoint at, Commit commit, CommitIdentity sent, RuntimeException failure) {
+    private void answered(Endpoint at, Commit commit, CommitIdentity sent, Refusal refusal) {
+        RuntimeException failure = refusal.why;
         short error = failure instanceof Refused refused ? refused.code() : Errors.NONE;
         if (failure instanceof Unreachable || CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
         if (error != Errors.NONE) member.commitRefused(error, sent);
-        boolean again = failure != null && isWorthRepeating(commit, failure, error);
+        boolean again = failure != null && !refusal.isTopicGone && isWorthRepeating(commit, failure, error);
         synchronized (queue) {
             queue.answered(commit, failure, again);
             if (again && !isHeldUp) {

@@ -50,6 +50,8 @@ public final class ReadPosition {
     private boolean isHearsay;
     /// Of the topic that the epochs are of; null until one is heard of.
     private Uuid topicId;
+    /// Whether the position was reached by fetching from that topic, and not given by the program or the group since.
+    private boolean isFetched;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
     private long bytesRead;
@@ -105,6 +107,7 @@ public final class ReadPosition {
 
     private void moveTo(long offset) {
         position = offset;
+        isFetched = false;
         leaderEpoch = NO_EPOCH;
         foundEpoch = NO_EPOCH;
         isHearsay = false;
@@ -120,10 +123,30 @@ public final class ReadPosition {
         beginAt = timestamp;
     }
 
+    /// Has no position, and looks for none.
+    void forget() {
+        moveTo(NOWHERE);
+    }
+
     /// Looks for the committed offset.
     public void resume() {
         moveTo(NOWHERE);
         wantsCommitted = true;
+    }
+
+    /// The topic that is read; [Uuid#ZERO] if none was heard of, or brokers tell no ids.
+    Uuid topicId() {
+        return topicId == null ? Uuid.ZERO : topicId;
+    }
+
+    /// A broker has answered a fetch from the position.
+    void fetched() {
+        isFetched = true;
+    }
+
+    /// Whether the position counts the records of an earlier topic that had the name which topic `id` has now.
+    boolean isInPredecessorOf(Uuid id) {
+        return isFetched && !id.isZero() && !topicId().isZero() && !topicId.equals(id);
     }
 
     /// Notes which topic has the partition's name. One that was made anew counts its epochs anew.

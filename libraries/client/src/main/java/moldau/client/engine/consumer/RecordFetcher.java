@@ -32,6 +32,7 @@ import moldau.client.engine.ConsumerObserver;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.batch.Records;
 import moldau.wire.conversation.FetchSession;
 import moldau.wire.message.FetchRequest;
@@ -39,10 +40,13 @@ import moldau.wire.message.FetchResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Keeps records of the assigned partitions coming. One thread, the consumer's: what is heard on
 /// the loop is put into the inbox and done there.
 public final class RecordFetcher {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordFetcher.class);
     private static final short WITHOUT_IDS_MAX = 12;
     private static final byte COMMITTED = 1;
     /// Of what is damaged: so often at once, and so often in all, before it is said. The broker may mend
@@ -123,6 +127,12 @@ public final class RecordFetcher {
     int epochBefore(TopicPartition partition, long offset) {
         ReadPosition reading = readings.get(partition);
         return reading != null && reading.position() == offset ? reading.leaderEpoch : ReadPosition.NO_EPOCH;
+    }
+
+    /// The id of the topic that a partition's offsets count the records of; [Uuid#ZERO] if it is not known.
+    Uuid topicIdOf(TopicPartition partition) {
+        ReadPosition reading = readings.get(partition);
+        return reading == null ? Uuid.ZERO : reading.topicId();
     }
 
     /// Why the first partition that cannot be read cannot; empty if all can.
@@ -285,6 +295,8 @@ public final class RecordFetcher {
                 continue;
             }
             int epoch = topic.epochs()[each.partition.partition()];
+            // The topic was found to be a new one just now: its beginning is looked up by the next call.
+            if (!lookUp && !each.hasPosition()) continue;
             if (lookUp) {
                 lookUps.computeIfAbsent(leader, _ -> new ArrayList<>()).add(new LookUp(each, each.beginAt, epoch));
             } else if (each.isInDoubtUnder(epoch)) {
@@ -315,11 +327,22 @@ public final class RecordFetcher {
         int index = reading.partition.partition();
         Leaders.Topic topic = leaders.topic(name);
         if (topic == null || topic.leader(index) == Leaders.NOBODY) return topic;
+        if (reading.isInPredecessorOf(topic.id())) beginAgain(reading);
         int least = reading.leastEpochIn(topic.id());
         int epoch = topic.epochs()[index];
         if (epoch == ReadPosition.NO_EPOCH || epoch >= least) return topic;
         leaders.seen(reading.partition, least);
         return null;
+    }
+
+    /// The topic was deleted and created again while it was read. All its records are newer than the position, so
+    /// reading on from there, or from the end, would skip some. With `auto.offset.reset=none` the program decides.
+    private void beginAgain(ReadPosition reading) {
+        LOG.warn("Topic {} was deleted and created again, so offset {} of {} no longer counts",
+                reading.partition.topic(), reading.position(), reading.partition);
+        if (!reset.equals("none")) reading.begin(Admin.EARLIEST);
+        else if (hasGroup) reading.resume();
+        else reading.forget();
     }
 
     void askPicture(List<String> topics) {
@@ -438,6 +461,7 @@ public final class RecordFetcher {
         short error = row.errorCode();
         if (error == Errors.NONE) {
             recovered(reading);
+            reading.fetched();
             if (row.preferredReadReplica() != ReadPosition.NOBODY) {
                 reading.near = row.preferredReadReplica();
                 reading.nearUntilMs = links.nowMs() + settings.get(ConnectionSettings.METADATA_MAX_AGE_MS);

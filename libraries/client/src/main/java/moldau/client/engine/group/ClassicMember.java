@@ -292,7 +292,7 @@ public final class ClassicMember implements GroupMember {
     private CompletableFuture<Response> ask(Request request, long timeoutMs, Timed timed) {
         Endpoint at = coordinator;
         long sentMs = links.nowMs();
-        var noted = new CompletableFuture<Response>();
+        CompletableFuture<Response> noted = links.failure().future();
         links.ask(at, request, Short.MAX_VALUE, timeoutMs).whenComplete((answer, why) -> {
             if (why != null || CoordinatorFinder.hasMoved(error(answer))) finder.forget(at);
             if (why != null) {

@@ -33,7 +33,7 @@ public final class CoordinatorFinder {
     public synchronized CompletableFuture<Endpoint> find() {
         if (known != null) return CompletableFuture.completedFuture(known);
         if (search == null) {
-            search = new CompletableFuture<>();
+            search = context.links().failure().future();
             long nowMs = context.links().nowMs();
             context.after(nowMs < notBeforeMs ? notBeforeMs - nowMs : 0, this::ask);
         }

@@ -67,6 +67,7 @@ public final class TelemetryPush implements AutoCloseable {
         this.isEnabled = isEnabled;
         this.beganMs = links.wallMs();
         this.pushedMs = beganMs;
+        links.failure().onFailure(this::close);
         if (isEnabled) links.loop().insist(() -> first = after(FIRST_MS, this::begin));
     }
 
@@ -85,6 +86,7 @@ public final class TelemetryPush implements AutoCloseable {
             throw new IllegalStateException("A client has an instance id only with enable.metrics.push=true");
         }
         if (timeout.isNegative()) throw new IllegalArgumentException("A time-out is at least 0, not " + timeout);
+        links.failure().check();
         if (!instanceId.isDone()) links.loop().insist(this::begin);
         try {
             return instanceId.get(TimeUnit.MILLISECONDS.convert(timeout), TimeUnit.MILLISECONDS);

@@ -25,6 +25,8 @@ final class Accumulator {
     private final SpareBuilders builders = new SpareBuilders();
     /// Batches that are over, in the order in which their receipts are to hear of it.
     private List<BatchOutcome> finished = new ArrayList<>();
+    /// Batches that were taken from `finished`, until their receipts have heard. An error may interrupt the telling.
+    private final List<BatchOutcome> beingTold = new ArrayList<>();
     /// When the last of them has been told of, and so all.
     private CompletableFuture<Void> lastTold = CompletableFuture.completedFuture(null);
     /// Of the record before, as most producers write to one topic.
@@ -183,9 +185,9 @@ final class Accumulator {
         batch.splitInto(first, second);
         batch.lane.isNarrow = true;
         builders.give(batch.takeBuilder());
-        alive.remove(batch);
         alive.add(first);
         alive.add(second);
+        alive.remove(batch);
         batch.lane.again(second);
         batch.lane.again(first);
     }
@@ -193,13 +195,14 @@ final class Accumulator {
     /// A batch that is in no queue any more is written, or given up.
     void finish(BatchOutcome outcome) {
         ProducerBatch batch = outcome.batch();
+        // First the step that can run out of memory, so that the batch is always in one of the two collections.
+        finished.add(outcome);
         boolean wasAlive = alive.remove(batch);
         assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
         if (outcome.failure() == null) builders.give(batch.takeBuilder());
         else if (!batch.isUnderWay) batch.giveUp();
-        finished.add(outcome);
         lastTold = batch.done;
         notifyAll();
     }
@@ -217,10 +220,26 @@ final class Accumulator {
 
     /// The batches that are over: the caller tells their receipts, in this order and without the lock.
     List<BatchOutcome> takeFinished() {
+        beingTold.removeIf(each -> each.batch().done.isDone());
         if (finished.isEmpty()) return List.of();
         List<BatchOutcome> taken = finished;
+        beingTold.addAll(taken);
         finished = new ArrayList<>();
         return taken;
+    }
+
+    /// As [#close], after an error that may have left the queues and counts in any state. It can be repeated.
+    ///
+    /// @return the outcomes of all batches whose receipts may not have heard yet
+    List<BatchOutcome> abandon(RuntimeException why) {
+        isClosed = true;
+        notifyAll();
+        for (ProducerBatch each : alive) finished.add(BatchOutcome.failed(each, why));
+        if (!alive.isEmpty()) lastTold = alive.getLast().done;
+        alive.clear();
+        bytesHeld = 0;
+        takeFinished();
+        return List.copyOf(beingTold);
     }
 
     boolean isClosed() {

@@ -3,6 +3,7 @@ package moldau.client.engine.producer;
 import java.util.function.Function;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.ClientFailure;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ProduceResponse;
@@ -47,8 +48,14 @@ record BatchOutcome(
     }
 
     /// Tells whoever waits for the batch's records.
-    void tell() {
-        if (failure != null) batch.fail(failure);
-        else batch.succeed(baseOffset, appendTimeMs);
+    ///
+    /// @param client is failed by an `Error` of a receipt
+    void tell(ClientFailure client) {
+        if (batch.done.isDone()) {
+            assert client.hasHappened() : "a batch of " + batch.lane + " is told of twice";
+            return;
+        }
+        if (failure != null) batch.fail(failure, client);
+        else batch.succeed(baseOffset, appendTimeMs, client);
     }
 }

@@ -64,6 +64,7 @@ final class BatchSender {
         List<Leaving> leaving;
         List<BatchOutcome> finished;
         synchronized (gathered) {
+            if (links.failure().hasHappened()) return;
             alarm.awake();
             // Before: what is to be dropped must not leave. After: what has to wait for the coordinator is known.
             if (transactions != null) transactions.advance(afterwards);
@@ -82,7 +83,7 @@ final class BatchSender {
     void tell(List<BatchOutcome> finished) {
         for (BatchOutcome each : finished) {
             if (each.failure() != null) observer.failed(each.batch().lane.topic(), each.batch().count());
-            each.tell();
+            each.tell(links.failure());
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import moldau.client.Event;
 import moldau.client.Receipt;
+import moldau.client.net.ClientFailure;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /// bytes until it is answered or given up (B13). Guarded by the [Accumulator]'s monitor.
 final class ProducerBatch {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBatch.class);
+    /// How often a receipt that runs out of memory is told again. It may be the receipt itself that asks for too much.
+    private static final int MEMORY_RETRIES_MAX = 100;
 
     final BatchQueue lane;
     final long bornNanos;
@@ -45,6 +48,9 @@ final class ProducerBatch {
     long notBeforeNanos;
     /// Why it was not written when it was last tried; null if nobody has said no.
     RuntimeException failure;
+    /// How many receipts have heard what became of the batch.
+    private int told;
+    private int memoryRetries;
 
     ProducerBatch(BatchQueue lane, BatchBuilder builder, long bornNanos) {
         this.lane = lane;
@@ -160,15 +166,15 @@ final class ProducerBatch {
     ///
     /// @param baseOffset -1 if unknown
     /// @param appendTimeMs -1 if records keep their times
-    void succeed(long baseOffset, long appendTimeMs) {
-        assert !done.isDone() : "a batch of " + lane + " is told of twice";
-        for (int i = 0; i < records.size(); i++) {
+    void succeed(long baseOffset, long appendTimeMs, ClientFailure client) {
+        for (; told < records.size(); told++) {
+            int i = told;
             if (tags != null && isSharedWithNext(i)) continue;
             try {
                 records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
                         appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
             } catch (Throwable thrown) {
-                passOver(thrown);
+                passOver(thrown, client);
             }
         }
         done.complete(null);
@@ -179,14 +185,13 @@ final class ProducerBatch {
         return index + 1 < records.size() && records.get(index + 1) == its && its instanceof SharedReceipt;
     }
 
-    void fail(RuntimeException why) {
-        assert !done.isDone() : "a batch of " + lane + " is told of twice";
+    void fail(RuntimeException why, ClientFailure client) {
         if (tags != null) unshare();
-        for (Receipt each : records) {
+        for (; told < records.size(); told++) {
             try {
-                each.refused(why);
+                records.get(told).refused(why);
             } catch (Throwable thrown) {
-                passOver(thrown);
+                passOver(thrown, client);
             }
         }
         done.complete(null);
@@ -203,9 +208,16 @@ final class ProducerBatch {
         }
     }
 
-    /// What a callback throws, an `Error` too, is the program's business: the records behind it have callbacks as
-    /// well, and somebody may wait for them.
-    private void passOver(Throwable thrown) {
+    /// The records behind a callback that throws have callbacks as well, and somebody may wait for them. An `Error`
+    /// other than a failed assertion of the program fails the producer too. Without memory the telling stops here, and
+    /// the failed producer takes it up again.
+    private void passOver(Throwable thrown, ClientFailure client) {
+        if (thrown instanceof Error error && !(error instanceof AssertionError)) {
+            client.report(error);
+            boolean isRetried = error instanceof OutOfMemoryError && client.hasHappened();
+            if (isRetried && memoryRetries++ < MEMORY_RETRIES_MAX) throw error;
+            return;
+        }
         LOG.error("The callback of a record for {} failed", lane, thrown);
     }
 }

@@ -62,6 +62,7 @@ public final class ProducerEngine {
         this.machine = limits.transactionalId() == null ? null
                 : new TransactionMachine(limits.transactionalId(), face == Face.PLAIN);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
+        links.failure().onFailure(this::abandon);
     }
 
     /// @param lent a world whose first loop is the producer's; null for one of its own
@@ -93,6 +94,7 @@ public final class ProducerEngine {
 
     private void checkOpen() {
         if (isClosing.get()) throw new IllegalStateException("the producer is closed");
+        links.failure().check();
     }
 
     public boolean isClosed() {
@@ -160,7 +162,7 @@ public final class ProducerEngine {
         synchronized (gathered) {
             checkWanted(turn);
             if (gathered.isFullFor(size) && !awaitRoom(turn, size, leftMs)) return false;
-            var added = gathered.add(event, topic, timestampMs, (int) size, receipt, turn);
+            var added = add(turn, event, topic, timestampMs, (int) size, receipt);
             if (added != Accumulator.Added.JOINS) {
                 inUse.use(event.topic());
                 boolean mayWait = added == Accumulator.Added.OPENS && !gathered.isFlushing()
@@ -169,6 +171,17 @@ public final class ProducerEngine {
             }
         }
         return true;
+    }
+
+    /// An error in the middle of a record leaves a batch whose bytes and receipts do not match. It must not be sent.
+    private Accumulator.Added add(
+            long turn, Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt) {
+        try {
+            return gathered.add(event, topic, timestampMs, size, receipt, turn);
+        } catch (Error e) {
+            links.failure().report(e);
+            throw e;
+        }
     }
 
     private void checkSize(String topic, long size) {
@@ -184,6 +197,7 @@ public final class ProducerEngine {
     }
 
     private void checkWanted(long turn) {
+        links.failure().check();
         if (gathered.isClosed()) throw new Unreachable("the producer was closed before it took this record");
         if (machine != null) machine.checkWanted(turn);
     }
@@ -291,7 +305,8 @@ public final class ProducerEngine {
         long beganMs = links.nowMs();
         try {
             flush().get(timeoutMs, TimeUnit.MILLISECONDS);
-            if (machine != null) sender.transactions.end(timeoutMs - (links.nowMs() - beganMs));
+            if (machine == null || links.failure().hasHappened()) return;
+            sender.transactions.end(timeoutMs - (links.nowMs() - beganMs));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException late) {
@@ -309,6 +324,18 @@ public final class ProducerEngine {
             gathered.close(why);
             sender.alarm.wake();
         }
+    }
+
+    /// The client has failed and its event loop has stopped. Every record gets its result and every thread is released.
+    private void abandon() {
+        RuntimeException why = links.failure().exception();
+        inUse.close();
+        List<BatchOutcome> untold;
+        synchronized (gathered) {
+            if (machine != null) sender.transactions.close(why);
+            untold = gathered.abandon(why);
+        }
+        sender.tell(untold);
     }
 
     private void letGo() {

@@ -112,6 +112,7 @@ public final class TransactionDriver {
         Call call;
         CompletableFuture<TransactionFailure> result;
         synchronized (gathered) {
+            links.failure().check();
             if (isClosed) throw new IllegalStateException("the producer is closed");
             call = event.get();
             if (call == null) return;

@@ -108,7 +108,7 @@ public final class ShareWorker<R> {
         this.links = Links.of(lent, settings, settings.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
         this.context = new ConsumerContext(links,
                 new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS)),
-                new ConsumerInbox(), settings, ConsumerObserver.NONE);
+                new ConsumerInbox(links.failure()), settings, ConsumerObserver.NONE);
         this.shape = shape;
         this.beforeWait = beforeWait;
         this.member = new ShareMember(context);
@@ -284,6 +284,7 @@ public final class ShareWorker<R> {
 
     /// Sends what is decided without waiting for the answers.
     public void commitLater() {
+        links.failure().check();
         gather();
         sendUnsent();
     }
@@ -345,7 +346,7 @@ public final class ShareWorker<R> {
 
     /// @return null if no more answers have come
     public Outcome nextOutcome() {
-        context.inbox().runAnswers();
+        if (!links.failure().hasHappened()) context.inbox().runAnswers();
         return outcomes.poll();
     }
 
@@ -371,7 +372,7 @@ public final class ShareWorker<R> {
     /// As [#unsubscribe], for good.
     public void close(Duration timeout) {
         try {
-            leave(links.nowMs() + timeout.toMillis(), true);
+            if (!links.failure().hasHappened()) leave(links.nowMs() + timeout.toMillis(), true);
         } finally {
             links.close();
         }

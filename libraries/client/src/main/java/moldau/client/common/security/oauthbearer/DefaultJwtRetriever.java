@@ -6,7 +6,7 @@ import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
-import moldau.base.os.OsWorld;
+import moldau.base.os.LibraryWorld;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.client.common.config.ConfigDef;
@@ -15,14 +15,14 @@ import moldau.wire.sasl.TokenSource;
 
 /// Tokens from `sasl.oauthbearer.token.endpoint.url`: from who issues them for an id and a secret, or from a file.
 public class DefaultJwtRetriever implements JwtRetriever {
-    private OsWorld world;
+    private LibraryWorld world;
     private TokenSource source;
 
     @Override
     public void configure(Map<String, ?> configs, String saslMechanism, List<AppConfigurationEntry> jaasConfigEntries) {
         Map<String, String> options = jaasConfigEntries.isEmpty() ? Map.of()
                 : ConfigDef.convertToStringMapWithPasswordValues(jaasConfigEntries.getFirst().getOptions());
-        world = new OsWorld(OsWorld.Options.standard().withName("moldau-tokens").withLoops(1).withWorkers(1));
+        world = new LibraryWorld("moldau-tokens");
         try {
             source = TokenSource.of(world, Settings.parse(SecuritySettings.TABLE,
                     ConfigDef.convertToStringMapWithPasswordValues(configs)).orThrow(), options);

@@ -1,0 +1,200 @@
+package moldau.test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import moldau.client.TopicPartition;
+import moldau.client.admin.Admin;
+import moldau.client.admin.ListConsumerGroupOffsetsOptions;
+import moldau.client.admin.ListConsumerGroupOffsetsSpec;
+import moldau.client.common.ClusterResource;
+import moldau.client.common.ClusterResourceListener;
+import moldau.client.common.KafkaException;
+import moldau.client.common.errors.RecordTooLargeException;
+import moldau.client.common.errors.TimeoutException;
+import moldau.client.common.errors.UnknownTopicIdException;
+import moldau.client.common.serialization.ByteArraySerializer;
+import moldau.client.common.serialization.StringDeserializer;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.KafkaConsumer;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.parallel.ParallelConsumer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Moldau's clients against a real node, where a plug-in fails, a topic is replaced or a transaction is pending.
+@Timeout(120)
+@ExtendWith(MoldauExtension.class)
+class OwnClientsTest {
+    private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
+
+    private Moldau node;
+
+    @BeforeEach
+    void createTopic(Moldau given) {
+        node = given.createTopic("jobs", 1);
+    }
+
+    private Map<String, Object> settings(Object... more) {
+        var all = new HashMap<String, Object>(Map.of("bootstrap.servers", node.bootstrapServers()));
+        for (int i = 0; i < more.length; i += 2) all.put((String) more[i], more[i + 1]);
+        return all;
+    }
+
+    private Map<String, Object> reading(String protocol) {
+        return settings("group.id", "g", "group.protocol", protocol, "auto.offset.reset", "earliest",
+                "enable.auto.commit", false, "allow.auto.create.topics", false);
+    }
+
+    private KafkaProducer<String, String> producer(Object... more) {
+        return new KafkaProducer<>(settings(more), new StringSerializer(), new StringSerializer());
+    }
+
+    private KafkaConsumer<String, String> consumer(String protocol) {
+        return new KafkaConsumer<>(reading(protocol), new StringDeserializer(), new StringDeserializer());
+    }
+
+    private void write(List<String> values) {
+        try (var producer = producer()) {
+            values.forEach(each -> producer.send(new ProducerRecord<>("jobs", each)));
+        }
+    }
+
+    private static List<ConsumerRecord<String, String>> read(KafkaConsumer<String, String> consumer, int count) {
+        var all = new ArrayList<ConsumerRecord<String, String>>();
+        while (all.size() < count) consumer.poll(Duration.ofMillis(100)).forEach(all::add);
+        return all;
+    }
+
+    private void replaceTopic() throws Exception {
+        try (var admin = Admin.create(settings())) {
+            admin.deleteTopics(List.of("jobs")).all().get();
+        }
+        node.createTopic("jobs", 1);
+        write(IntStream.range(0, 6).mapToObj(i -> "new" + i).toList());
+    }
+
+    @Test
+    void anErrorOfACallbackFailsTheProducerAndEveryRecordGetsItsResult() throws Exception {
+        var cause = new NoClassDefFoundError("of the callback");
+        node.createTopic("held", 1);
+        try (var producer = producer("linger.ms", 100_000, "batch.size", 1000)) {
+            var held = producer.send(new ProducerRecord<>("held", "waits for its batch to fill"));
+            var written = producer.send(new ProducerRecord<>("jobs", "x".repeat(2000)), (_, _) -> {
+                throw cause;
+            });
+            assertEquals(0, written.get().offset());
+            assertSame(cause, assertThrows(ExecutionException.class, held::get).getCause().getCause());
+            assertSame(cause, assertThrows(KafkaException.class,
+                    () -> producer.send(new ProducerRecord<>("jobs", "later"))).getCause());
+        }
+    }
+
+    @Test
+    void anErrorOfAPlugInFailsTheProducer() {
+        var cause = new NoClassDefFoundError("of the listener");
+        class Listening extends StringSerializer implements ClusterResourceListener {
+            @Override
+            public void onUpdate(ClusterResource cluster) {
+                throw cause;
+            }
+        }
+        try (var producer = new KafkaProducer<>(settings(), new Listening(), new StringSerializer())) {
+            assertSame(cause, assertThrows(KafkaException.class,
+                    () -> producer.send(new ProducerRecord<>("jobs", "one"))).getCause());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void offsetsOfADeletedTopicDoNotCountInItsSuccessor(String protocol) throws Exception {
+        write(List.of("a", "b", "c"));
+        try (var consumer = consumer(protocol)) {
+            consumer.subscribe(List.of("jobs"));
+            read(consumer, 3);
+            replaceTopic();
+            assertThrows(UnknownTopicIdException.class, consumer::commitSync);
+            assertNull(consumer.committed(Set.of(JOBS)).get(JOBS));
+            assertEquals("new0", read(consumer, 1).getFirst().value());
+            consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(1)));
+            assertEquals(1, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+
+    @Test
+    void theFirstOffsetsOfAPendingTransactionAreWaitedFor() throws Exception {
+        try (var producer = producer("transactional.id", "x"); var consumer = consumer("classic");
+                var admin = Admin.create(settings())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.sendOffsetsToTransaction(Map.of(JOBS, new OffsetAndMetadata(1)),
+                    new ConsumerGroupMetadata("g", -1, "", Optional.empty()));
+            var listed = admin.listConsumerGroupOffsets(
+                    Map.of("g", new ListConsumerGroupOffsetsSpec().topicPartitions(List.of(JOBS))),
+                    new ListConsumerGroupOffsetsOptions().requireStable(true));
+            assertThrows(TimeoutException.class, () -> consumer.committed(Set.of(JOBS), Duration.ofMillis(300)));
+            producer.commitTransaction();
+            assertEquals(1, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+            assertEquals(1, listed.partitionsToOffsetAndMetadata("g").get().get(JOBS).offset());
+        }
+    }
+
+    private ParallelConsumer failingOnLongValues(KafkaProducer<byte[], byte[]> letters, Runnable handled) {
+        node.createTopic("dead", 1, Map.of("max.message.bytes", "1000"));
+        return ParallelConsumer.builder(reading("consumer"), new StringDeserializer(), new StringDeserializer())
+                .topics("jobs").deadLetters(letters, "dead", 1).start(record -> {
+                    if (record.value().length() > 1) throw new IllegalArgumentException("too long");
+                    handled.run();
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 6", "820, 3", "920, 0"})
+    void aDeadLetterLosesOnlyTheAddedHeadersThatDoNotFit(int bytes, int headers) throws Exception {
+        write(List.of("x".repeat(bytes), "1"));
+        var next = new CountDownLatch(1);
+        try (var letters = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer());
+                var _ = failingOnLongValues(letters, next::countDown); var consumer = consumer("consumer")) {
+            next.await();
+            consumer.assign(List.of(new TopicPartition("dead", 0)));
+            ConsumerRecord<String, String> letter = read(consumer, 1).getFirst();
+            assertEquals(bytes, letter.value().length());
+            assertEquals(headers, letter.headers().toArray().length);
+        }
+    }
+
+    @Test
+    void aDeadLetterThatCanNeverBeWrittenStopsTheConsumerAndStaysUncommitted() {
+        write(List.of("x".repeat(2000)));
+        try (var letters = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer());
+                var parallel = failingOnLongValues(letters, () -> { }); var consumer = consumer("consumer")) {
+            var stopped = assertThrows(KafkaException.class, parallel::await);
+            assertTrue(stopped.getMessage().contains("offset 0 of jobs-0"), stopped.getMessage());
+            assertInstanceOf(RecordTooLargeException.class, stopped.getCause().getCause());
+            assertEquals(0, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+}
