@@ -10,6 +10,7 @@ import moldau.broker.storage.AssignedPartitions;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.OwnSettings;
 import moldau.wire.record.MetadataRecord;
 
 /// Feeds committed metadata to this broker: folds records into images, tells every shard what
@@ -53,6 +54,7 @@ public final class ClusterFeed {
     public void loaded(Iterable<MetadataRecord> snapshot, long endOffset) {
         var other = new ClusterFold(ClusterImage.EMPTY);
         for (MetadataRecord record : snapshot) other.apply(record);
+        OwnSettings.restore(other.image(), other::apply);
         fold.reset(other.image());
         this.endOffset = endOffset;
     }

@@ -178,6 +178,7 @@ final class ConfigChange {
                 .withResourceName(resource.name())
                 .withName(name)
                 .withValue(value)));
+        changed.forEach((name, value) -> OwnSettings.backUp(scene.image(), resource, name, value, records));
         if (changed.containsKey(Scene.MIN_ISR)) new EligibleLeaders(scene, records).minimumChanged(resource);
         return Problem.NONE;
     }

@@ -90,6 +90,8 @@ public final class Controller implements Machine<MetadataRecord> {
     private int formerLeader = -1;
     private boolean isActive;
     private boolean isBusy;
+    /// The controller before this one may not have kept the backup of [OwnSettings].
+    private boolean isBackupBehind;
     private long appliedEnd;
     private long idleDeadlineMs = NEVER;
     private long rebalanceDeadlineMs = NEVER;
@@ -136,6 +138,7 @@ public final class Controller implements Machine<MetadataRecord> {
     @Override
     public void activate(long nowMs) {
         isActive = true;
+        isBackupBehind = !OwnSettings.missingBackups(fold.image()).isEmpty();
         leases.begin(fold.image(), formerLeader, nowMs);
         if (limits.idleMs() > 0) idleDeadlineMs = nowMs + limits.idleMs();
         if (limits.rebalanceMs() > 0) rebalanceDeadlineMs = nowMs + limits.rebalanceMs();
@@ -154,7 +157,7 @@ public final class Controller implements Machine<MetadataRecord> {
     @Override
     public long nextDeadlineMs() {
         if (!isActive) return NEVER;
-        long dueMs = isUnbegun() || fold.inTransaction() ? 0 : idleDeadlineMs;
+        long dueMs = isUnbegun() || fold.inTransaction() || isBackupBehind ? 0 : idleDeadlineMs;
         dueMs = Math.min(dueMs, rebalanceDeadlineMs);
         dueMs = Math.min(dueMs, uncleanDeadlineMs);
         dueMs = Math.min(dueMs, leases.nextLapseMs(fold.image()));
@@ -170,6 +173,11 @@ public final class Controller implements Machine<MetadataRecord> {
     private List<MetadataRecord> due(long nowMs) {
         if (fold.inTransaction()) return Bootstrap.abort();
         if (isUnbegun()) return Bootstrap.records(limits.bootstrap(), rules);
+        if (isBackupBehind) {
+            List<MetadataRecord> backups = OwnSettings.missingBackups(fold.image());
+            if (!backups.isEmpty()) return backups;
+            isBackupBehind = false;
+        }
         List<Integer> lapsed = leases.lapsed(fold.image(), nowMs);
         if (!lapsed.isEmpty()) return Heartbeats.lapse(scene(), leases, lapsed.getFirst());
         var records = new ArrayList<MetadataRecord>();

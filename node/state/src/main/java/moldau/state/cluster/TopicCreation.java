@@ -198,6 +198,7 @@ final class TopicCreation {
                 .withResourceName(name)
                 .withName(key)
                 .withValue(value)));
+        configs.forEach((key, value) -> OwnSettings.backUp(id, key, value, records));
         for (int i = 0; i < replicas.size(); i++) {
             records.add(Assignments.record(scene, id, i, replicas.get(i)));
         }

@@ -97,7 +97,10 @@ final class TopicDeletion {
 
     private DeleteTopicsResponse.Topic delete(TopicImage topic) {
         Problem problem = vetting.vet(new Vetting.OfPartitions(topic.partitionCount()));
-        if (problem.isNone()) records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
+        if (problem.isNone()) {
+            records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
+            OwnSettings.forget(scene.image(), topic, records);
+        }
         return DeleteTopicsResponse.Topic.DEFAULT
                 .withName(topic.name())
                 .withTopicId(topic.id())

@@ -32,7 +32,7 @@ final class TestRules implements ConfigRules {
     public Problem check(
             ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         for (var entry : after.entrySet()) {
-            boolean known = resource.type() != ConfigResource.TOPIC
+            boolean known = resource.type() != ConfigResource.TOPIC || entry.getKey().startsWith("moldau.")
                     || List.of("cleanup.policy", "retention.ms", Scene.MIN_ISR,
                             "unclean.leader.election.enable").contains(entry.getKey());
             if (!known) {
