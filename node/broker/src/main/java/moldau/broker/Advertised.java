@@ -94,6 +94,7 @@ final class Advertised {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
+        features.add(new BrokerRegistrationRequest.Feature(BrokerImage.MOLDAU_FEATURE, (short) 0, (short) 1));
         return features;
     }
 }

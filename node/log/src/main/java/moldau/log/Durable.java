@@ -96,6 +96,7 @@ final class Durable {
 
     boolean wantsFlush(long nowMs) {
         if (!log.tip.isSettled() || recoveryPoint < log.segments.active().baseOffset) return true;
+        if (log.tier().isStartUnflushed()) return true;
         if (recoveryPoint >= log.endOffset()) return false;
         return log.endOffset() - recoveryPoint >= log.settings().flushMessages()
             || nowMs - flushedMs >= log.settings().flushMs();
@@ -105,8 +106,9 @@ final class Durable {
         boolean isBehind = log.epochs.isFileBehind(log.endOffset());
         boolean settled =
             recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled();
-        if (settled && !isBehind) return null;
+        if (settled && !isBehind && !log.tier().isStartUnflushed()) return null;
         Flush flush = emptyFlush();
+        if (log.tier().isStartUnflushed()) flush.tierStart = log.tier().deletedBefore;
         if (isBehind) flush.epochs = log.epochs.text();
         flush.epochsVersion = log.epochs.version();
         flush.cuts = log.tip.cuts();
@@ -152,6 +154,7 @@ final class Durable {
 
     /// @return offset before which all is on the platter because of it
     long flushed(Flush flush, long nowMs) {
+        if (flush.tierStart != TierStartFile.NONE) log.tier().startFlushed(flush.tierStart, flush.isTierStartStored);
         if (flush.generation() != generation) return recoveryPoint;
         if (!flush.isComplete()) return flush.upTo();
         ownDirectory.synced(flush.directoryChanges);

@@ -33,6 +33,9 @@ public final class Flush {
     /// that its last epoch is not the last batch's, and makes it anew. It spares a log that is
     /// closed two of three syncs.
     boolean syncsEpochs = true;
+    /// What is written into the [TierStartFile], if anything, and whether the disk had room for it.
+    long tierStart = TierStartFile.NONE;
+    boolean isTierStartStored;
     boolean syncsDirectory;
     boolean syncsParent;
     /// How often the two, and `partition.metadata`, had changed when it was made.
@@ -110,7 +113,7 @@ public final class Flush {
         prepare();
         try {
             for (Path file : files) sync(file);
-            boolean renamed = epochs != null && syncsEpochs;
+            boolean renamed = epochs != null && syncsEpochs || isTierStartStored;
             if (syncsDirectory || renamed) disk.syncDirectory(directory);
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
@@ -122,6 +125,7 @@ public final class Flush {
     public void prepare() {
         try {
             if (closing != null) close();
+            if (tierStart != TierStartFile.NONE) isTierStartStored = TierStartFile.write(disk, directory, tierStart);
             if (epochs != null) writeEpochs();
         } catch (DiskFault fault) {
             ignoreIfGone(fault);

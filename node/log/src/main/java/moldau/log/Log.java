@@ -107,7 +107,6 @@ public final class Log {
     void opened(Uuid topicId, long startOffset, long endOffset, OpeningHints hints) {
         this.topicId = topicId;
         this.startOffset = startOffset;
-        tier.deletedBefore = Math.max(0, hints.startOffset());
         this.tip.moveTo(endOffset, 0);
         this.highWatermark = Math.clamp(hints.highWatermark(), startOffset, endOffset);
         durable.opened(endOffset, hints);
@@ -380,6 +379,7 @@ public final class Log {
 
     /// Records below `offset` are deleted, here and in the tier.
     void startAt(long offset) {
+        assert offset >= tier.deletedBefore : "the start falls from " + tier.deletedBefore + " to " + offset;
         tier.deletedBefore = offset;
         epochs.truncateStart(offset);
         startHereAt(Math.max(startOffset, offset));
@@ -387,6 +387,7 @@ public final class Log {
 
     /// Records below `offset` are not on this disk any more.
     void startHereAt(long offset) {
+        assert offset >= startOffset : "the local start falls from " + startOffset + " to " + offset;
         startOffset = offset;
         highWatermark = Math.max(highWatermark, offset);
         durable.startAt(segments.first().baseOffset);

@@ -17,6 +17,9 @@ public final class LogTier {
     long deletedBefore;
     private long copiedEnd;
 
+    /// What the [TierStartFile] says, and what the last flush tried to write into it.
+    private long storedStart = TierStartFile.NONE;
+    private long flushedStart;
 
     LogTier(Log log) {
         this.log = log;
@@ -25,6 +28,29 @@ public final class LogTier {
     /// For `log-start-offset-checkpoint`: right even while the topic's settings are not the newest.
     public long deletedBefore() {
         return deletedBefore;
+    }
+
+    void opened(long deletedBefore, long storedStart) {
+        this.deletedBefore = deletedBefore;
+        this.storedStart = storedStart;
+        this.flushedStart = Math.max(0, storedStart);
+    }
+
+    /// Whether the next flush has to write the [TierStartFile]. A file that exists is kept up to date even while the
+    /// topic is not tiered, because the topic may be tiered again.
+    public boolean isStartUnflushed() {
+        return storedStart != deletedBefore && (log.settings().tiering().isOn() || storedStart != TierStartFile.NONE);
+    }
+
+    /// A full disk must not hold up the deletion of records, so a start that found no room counts as flushed too.
+    void startFlushed(long start, boolean isStored) {
+        flushedStart = start;
+        if (isStored) storedStart = start;
+    }
+
+    /// The start offset that this replica confirms to others. For a tiered log it survives a crash.
+    public long confirmedStart() {
+        return log.settings().tiering().isOn() ? Math.min(flushedStart, deletedBefore) : log.startOffset();
     }
 
     /// All of the local log below is known to be in the tier.
@@ -79,7 +105,7 @@ public final class LogTier {
         long end = log.segments.get(i + 1).baseOffset;
         Workbench bench = log.bench();
         boolean isDue = end <= log.lastStableOffset() && log.settings().tiering()
-                .isDueForCopy(nowMs - segment.newestMs(bench), uncopied(true).bytes() - segment.size(bench));
+                .isDueForCopy(segment.ageMs(bench, nowMs), uncopied(true).bytes() - segment.size(bench));
         return isDue ? new ClosedSegment(log, segment, end) : null;
     }
 

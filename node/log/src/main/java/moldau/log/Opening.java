@@ -91,13 +91,18 @@ final class Opening {
         recoveryPoint = readEpochs() ? Math.max(0, hints.recoveryPoint()) : 0;
         boolean clean = hints.clean() && endsWell();
         if (!clean) recover();
-        long start = Math.max(hints.startOffset(), segments.first().baseOffset);
+        long storedStart = names.contains(TierStartFile.NAME)
+            ? TierStartFile.read(disk, directory) : TierStartFile.NONE;
+        long deletedBefore =
+            TierStartFile.deletedBefore(storedStart, Math.max(0, hints.startOffset()), segments.first().baseOffset);
+        log.tier().opened(deletedBefore, storedStart);
+        long start = Math.max(Math.max(deletedBefore, hints.startOffset()), segments.first().baseOffset);
         if (start > endOffset) {
             startAnew(start);
             clean = false;
         }
         epochs.truncateEnd(endOffset + 1);
-        epochs.truncateStart(settings.tiering().isOn() ? Math.max(0, hints.startOffset()) : start);
+        epochs.truncateStart(settings.tiering().isOn() ? deletedBefore : start);
         log.opened(topicId(), start, endOffset, asFound(clean));
         openProducers(clean);
         snapshots.prune(disk, segments);

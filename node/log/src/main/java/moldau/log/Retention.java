@@ -30,14 +30,24 @@ final class Retention {
         int count = removable(nowMs);
         if (count == segments.count() && !log.roll(nowMs)) return null;
         Removal removal = retireFirst(Math.min(count, segments.count() - 1));
-        if (removal != null) log.startAt(firstKept());
+        if (removal == null) return null;
+        if (hasExpiredTierToo()) log.startAt(firstKept());
+        else log.startHereAt(firstKept());
         return removal;
+    }
+
+    /// Whether the records that only remote storage has go with the segments that were just retired. They stay if those
+    /// segments were below the local start anyway, or if this broker cannot see how old the remote records are.
+    private boolean hasExpiredTierToo() {
+        return log.earliestOffset() >= log.startOffset()
+                || settings.tiering().hasStore() && segments.first().baseOffset > log.startOffset();
     }
 
     /// The records stay readable, so the earliest offset and its epochs stay too.
     private Removal removeCopied(long nowMs) {
         if (isActiveDue(nowMs)) log.roll(nowMs);
         Removal removal = retireFirst(copiedAndDue(nowMs));
+        assert firstKept() <= Math.max(log.startOffset(), log.tier().copiedEnd()) : "uncopied records leave the disk";
         if (removal != null) log.startHereAt(firstKept());
         return removal;
     }
@@ -66,7 +76,9 @@ final class Retention {
         // What goes for another reason makes room, too.
         long excess = isSized ? log.sizeBytes() - settings.retentionBytes() : 0;
         // Records expire in their order, and those in the tier may have later timestamps than those here.
-        boolean ages = settings.deletes() && settings.retentionMs() >= 0 && log.earliestOffset() >= log.startOffset();
+        // A broker without the store would wait for them until its disk is full.
+        boolean waitsForTier = log.earliestOffset() < log.startOffset() && settings.tiering().hasStore();
+        boolean ages = settings.deletes() && settings.retentionMs() >= 0 && !waitsForTier;
         int count = 0;
         while (count < segments.count()) {
             Segment segment = segments.get(count);
@@ -95,7 +107,7 @@ final class Retention {
             long end = segments.endOf(count, log.endOffset());
             bytes -= segment.size(bench);
             boolean goes = end <= log.startOffset() || end <= log.tier().copiedEnd() && end <= log.highWatermark()
-                    && tiering.isBeyondLocal(nowMs - segment.newestMs(bench), bytes);
+                    && tiering.isBeyondLocal(segment.ageMs(bench, nowMs), bytes);
             if (!goes) break;
         }
         return count;
@@ -106,6 +118,6 @@ final class Retention {
         Segment active = segments.active();
         return active.size(bench) > 0 && log.endOffset() <= log.highWatermark()
                 && (log.endOffset() <= log.startOffset() || segments.count() == 1
-                        && settings.tiering().isBeyondLocal(nowMs - active.newestMs(bench), 0));
+                        && settings.tiering().isBeyondLocal(active.ageMs(bench, nowMs), 0));
     }
 }

@@ -123,6 +123,13 @@ final class Segment {
         return timestamp >= 0 ? timestamp : bench.reading(log).modifiedWallMs();
     }
 
+    /// The time since its newest record. A timestamp in the future says nothing about that, so the time of the last
+    /// write counts instead.
+    long ageMs(Workbench bench, long nowMs) {
+        long newestMs = newestMs(bench);
+        return Math.max(0, nowMs - (newestMs > nowMs ? bench.reading(log).modifiedWallMs() : newestMs));
+    }
+
     /// Where its age is counted from, for rolling.
     long firstTimestamp(Workbench bench) {
         if (firstTimestampMs == UNKNOWN_TIME) {

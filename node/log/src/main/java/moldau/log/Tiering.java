@@ -9,19 +9,27 @@ package moldau.log;
 /// @param localBytes size of the local log above which copied segments leave it; -1 never
 /// @param lagMs age at which a closed segment is copied; -1 never by age
 /// @param lagBytes bytes behind a closed segment at which it is copied; -1 never by size
+/// @param hasStore false on a broker that has no remote storage which it can use
 public record Tiering(
         boolean isOn, boolean copies, boolean deletesWhenOff, long localMs, long localBytes, long lagMs,
-        long lagBytes) {
+        long lagBytes, boolean hasStore) {
     public static final Tiering OFF = new Tiering(false, true, false, -1, -1, 0, -1);
+
+    /// On a broker that has remote storage.
+    public Tiering(
+            boolean isOn, boolean copies, boolean deletesWhenOff, long localMs, long localBytes, long lagMs,
+            long lagBytes) {
+        this(isOn, copies, deletesWhenOff, localMs, localBytes, lagMs, lagBytes, true);
+    }
 
     /// Whether segments leave the disk because they were copied, and only then.
     public boolean movesOut() {
         return isOn && copies;
     }
 
-    /// The same where nothing is copied.
+    /// The same on a broker that has no remote storage.
     public Tiering withoutCopies() {
-        return new Tiering(isOn, false, deletesWhenOff, localMs, localBytes, lagMs, lagBytes);
+        return new Tiering(isOn, false, deletesWhenOff, localMs, localBytes, lagMs, lagBytes, false);
     }
 
     /// @param bytesBehind of the local log behind the segment

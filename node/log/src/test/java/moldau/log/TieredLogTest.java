@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import moldau.base.Disk;
 import moldau.base.fault.Malformed;
 import moldau.log.tier.RemoteRun;
 import moldau.log.tier.RemoteSegment;
@@ -27,6 +28,7 @@ import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import static moldau.log.Written.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -262,6 +264,100 @@ final class TieredLogTest {
             assertEquals(List.of(2L, local), List.of(each.earliestOffset(), each.startOffset()));
             assertEquals(0, each.epochAt(2));
         }
+    }
+
+    /// Closes the log, and opens it with this entry of `log-start-offset-checkpoint`.
+    private void restart(long checkpoint) {
+        long end = log.endOffset();
+        Written.close(log);
+        log = Written.reopened(disk, log.settings(), new OpeningHints(true, end, checkpoint, end, nowMs));
+    }
+
+    @Test
+    void aStartIsConfirmedOnlyWhenItSurvivesACrash() {
+        fill();
+        tend();
+        log.raiseStart(2);
+        assertEquals(0, log.tier().confirmedStart());
+        assertTrue(log.wantsFlush(nowMs));
+        Written.flush(log);
+        assertEquals(2, log.tier().confirmedStart());
+        assertEquals(2, Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs)).earliestOffset());
+    }
+
+    @Test
+    void whatApacheKafkaLeavesInTheCheckpointNeitherRaisesNorLowersTheStart() {
+        fill();
+        log.raiseStart(2);
+        tend();
+        List<String> before = committed();
+        restart(-1);
+        assertEquals(2, log.earliestOffset());
+
+        // It followed another Apache broker, whose disk begins later than its own.
+        restart(log.startOffset() + 1);
+        assertEquals(2, log.earliestOffset());
+        tend();
+        assertEquals(before, committed());
+    }
+
+    @Test
+    void aCheckpointBelowTheDiskComesFromABrokerThatServesTheTier() {
+        fill();
+        tend();
+        restart(3);
+        assertEquals(3, log.earliestOffset());
+    }
+
+    @Test
+    void segmentsThatApacheKafkaHasGivenUpDoNotTakeTheTierWithThem() {
+        fill();
+        tend();
+        log.settings(TIERED.withTiering(new Tiering(true, false, false, -1, -1, 0, -1)));
+        restart(log.segments.active().baseOffset);
+        assertNotNull(log.removeOld(nowMs));
+        assertEquals(0, log.earliestOffset());
+    }
+
+    @Test
+    void whatIsCompactedAfterApacheKafkaForgotTheEpochsCountsForEveryReplica() {
+        log.settings(TIERED.withCleanup(false, true));
+        fill();
+        tend();
+        var otherReplica = new TreeMap<>(log.tier().history());
+        long end = map().end();
+        log.epochs.truncateStart(log.startOffset());
+        tend();
+        assertEquals(0, map().at(0).segment().epochAt(0));
+        assertTrue(map().at(0).segment().notes().isCompacted());
+        assertEquals(end, new TierMap(catalog.segments(ID), otherReplica).reach(0));
+    }
+
+    @Test
+    void aBrokerWithoutTheStoreExpiresItsDiskAndLeavesTheTierAlone() {
+        fill();
+        tend();
+        log.settings(TIERED.withRetention(1000, -1).withTiering(TIERED.tiering().withoutCopies()));
+        log.removeOld(nowMs + 2000);
+        assertEquals(List.of(0L, 30L), List.of(log.earliestOffset(), log.startOffset()));
+    }
+
+    @Test
+    void aTimestampInTheFutureHoldsUpNeitherCopiesNorLocalRetention() {
+        log.settings(TIERED.withTiering(new Tiering(true, true, false, 2000, -1, 1000, -1)));
+        long writtenMs;
+        try (var file = disk.open(log.segments.first().log.path, Disk.Mode.READ)) {
+            writtenMs = file.modifiedWallMs();
+        }
+        nowMs = writtenMs + 3_000_000;
+        fill();
+        nowMs = writtenMs + 500;
+        tend();
+        assertEquals(0, map().end(), "the lag still counts");
+        nowMs = writtenMs + 2500;
+        tend();
+        assertEquals(log.segments.active().baseOffset, log.startOffset());
+        assertEquals(30, committed().size());
     }
 
     @Test

@@ -286,6 +286,8 @@ public final class Partition {
     }
 
     /// The leader told its high watermark and the start of its log.
+    ///
+    /// @param startOffset -1 if the leader's start is not known, or not believed
     public void told(long highWatermark, long startOffset) {
         long before = log.highWatermark();
         long now = Following.highWatermark(before, highWatermark, log.endOffset());
@@ -293,7 +295,7 @@ public final class Partition {
             log.highWatermark(now);
             shard.witness().saw("told", this, now, epoch);
         }
-        if (startOffset > log.earliestOffset()) log.raiseStart(Math.min(startOffset, log.highWatermark()));
+        if (startOffset > log.earliestOffset()) startAt(Math.min(startOffset, log.highWatermark()));
         if (now > before) watchers.news();
     }
 
@@ -303,8 +305,13 @@ public final class Partition {
             moved();
             watchers.news();
         }
-        if (leading.isReadyToJoin(replica.id())) shard.joins().ready(this, replica.id());
+        if (isReadyToJoin(replica.id())) shard.joins().ready(this, replica.id());
         if (!startWaiters.isEmpty()) startWaiters.reached(lowWatermark());
+    }
+
+    /// Whether a follower has all that is committed and nothing that is deleted, so that it may be called in sync.
+    public boolean isReadyToJoin(int replica) {
+        return leading.isReadyToJoin(replica) && leading.knowsStart(replica, log.earliestOffset());
     }
 
     /// Of what was gathered a first part may have been written when it did not fit, or when a segment was
@@ -356,6 +363,7 @@ public final class Partition {
             moved();
             watchers.news();
         }
+        if (leading != null && !startWaiters.isEmpty()) startWaiters.reached(lowWatermark());
         if (onSynced != null) onSynced.run();
     }
 
@@ -383,7 +391,7 @@ public final class Partition {
 
     /// The least start among the logs of all replicas that live; -1 while that is not known.
     public long lowWatermark() {
-        return leading.lowWatermark(log.earliestOffset(), id -> {
+        return leading.lowWatermark(log.tier().confirmedStart(), id -> {
             BrokerImage broker = shard.image().broker(id);
             return broker != null && !broker.fenced();
         });
@@ -415,8 +423,13 @@ public final class Partition {
 
     /// Raises the log's start, as DeleteRecords asks.
     public void raiseStart(long offset) {
-        log.raiseStart(offset);
+        startAt(offset);
         watchers.news();
+    }
+
+    private void startAt(long offset) {
+        log.raiseStart(offset);
+        if (log.tier().isStartUnflushed()) syncing.now();
     }
 
     /// Whether `offset` is one of the partition's that only its [#tier] has.

@@ -18,6 +18,7 @@ final class Followed extends FetchSession.Member implements Copy {
     /// Whether the follower's throttle may hold it back, as of the latest request.
     boolean isThrottled;
     final Hindrance hindrance = new Hindrance();
+    final AnnouncedStart announced;
 
     // What the leader heard last.
     long fetchOffset = -1;
@@ -29,6 +30,7 @@ final class Followed extends FetchSession.Member implements Copy {
         super(partition.name().topic(), partition.topicId(), partition.name().partition());
         this.partition = partition;
         this.following = partition.following();
+        this.announced = new AnnouncedStart(following.isLeaderMoldau());
     }
 
     /// False once we lead, follow in another epoch, or hold it no more.
@@ -50,10 +52,10 @@ final class Followed extends FetchSession.Member implements Copy {
                 ? Math.min(unthrottledMax, partition.shard().throttles().following().portionBytes()) : unthrottledMax;
         Log log = partition.log();
         isAsked = true;
-        boolean same = fetchOffset == log.endOffset() && startOffset == log.earliestOffset()
+        boolean same = fetchOffset == log.endOffset() && startOffset == log.tier().confirmedStart()
                 && latestEpoch == log.latestEpoch() && bytes == bytesMax;
         fetchOffset = log.endOffset();
-        startOffset = log.earliestOffset();
+        startOffset = log.tier().confirmedStart();
         latestEpoch = log.latestEpoch();
         bytes = bytesMax;
         return !same;

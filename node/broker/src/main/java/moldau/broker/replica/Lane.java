@@ -25,6 +25,7 @@ final class Lane {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
+    private static final long EARLIEST_LOCAL = -4;
 
     private final Fetchers all;
     private final Fetcher fetcher;
@@ -130,7 +131,7 @@ final class Lane {
             switch (row.errorCode()) {
                 case Errors.NONE -> good(of, row);
                 case Errors.OFFSET_OUT_OF_RANGE -> askBounds(of);
-                case Errors.OFFSET_MOVED_TO_TIERED_STORAGE -> enterTier(of);
+                case Errors.OFFSET_MOVED_TO_TIERED_STORAGE -> enterTier(of, row.logStartOffset());
                 case Errors.FENCED_LEADER_EPOCH -> of.following.fenced();
                 default -> failed(of, Errors.name(row.errorCode()));
             }
@@ -183,17 +184,28 @@ final class Lane {
 
     private void written(Followed of, FetchResponse.Partition row) {
         if (row.errorCode() != Errors.NONE || row.divergingEpoch().epoch() >= 0) return;
+        boolean isTiered = of.partition.log().settings().tiering().isOn();
         try {
-            of.partition.told(row.highWatermark(), row.logStartOffset());
+            of.partition.told(row.highWatermark(),
+                    isTiered ? of.announced.believed(row.logStartOffset()) : row.logStartOffset());
         } catch (DiskFault fault) {
             all.shard().broken(of.partition, fault);
         }
+        if (isTiered && of.announced.needsDiskStart() && of.isCurrent() && !of.isAsked) askDiskStart(of);
     }
 
-    private void enterTier(Followed of) {
+    private void askDiskStart(Followed of) {
+        of.isAsked = true;
+        askBound(of, EARLIEST_LOCAL, start -> {
+            of.isAsked = false;
+            of.announced.diskStartsAt(start);
+        });
+    }
+
+    private void enterTier(Followed of, long logStart) {
         Endpoint at = all.endpoint(fetcher.leader());
         if (at == null) failed(of, "its address is not known");
-        else new TierEntry(all, fetcher, of, peers.at(at)).start();
+        else new TierEntry(all, fetcher, of, peers.at(at), logStart).start();
     }
 
     /// Asks where the leader's log ends, and then where it starts.

@@ -91,7 +91,7 @@ public final class Proposals implements Shard.Joins, Component {
             if (leading == null || leading.isWhole()) continue;
             for (int replica : leading.replicas().replicas()) {
                 boolean isBack = delta.brokers().contains(replica)
-                        && leading.isReadyToJoin(replica) && leading.brokerEpochOf(replica) >= 0;
+                        && each.isReadyToJoin(replica) && leading.brokerEpochOf(replica) >= 0;
                 if (isBack) ready(each, replica);
             }
         }

@@ -27,12 +27,15 @@ final class TierEntry {
     private final Fetcher fetcher;
     private final Followed of;
     private final Link leader;
+    private final long logStart;
 
-    TierEntry(Fetchers all, Fetcher fetcher, Followed of, Link leader) {
+    /// @param logStart as the leader announced it; it can be believed, because this leader serves remote storage
+    TierEntry(Fetchers all, Fetcher fetcher, Followed of, Link leader, long logStart) {
         this.all = all;
         this.fetcher = fetcher;
         this.of = of;
         this.leader = leader;
+        this.logStart = logStart;
     }
 
     void start() {
@@ -83,6 +86,7 @@ final class TierEntry {
             of.following.begunAnew();
             try {
                 all.assigned().beginAnew(of.partition, beginning);
+                of.partition.log().raiseStart(Math.min(logStart, beginning.offset()));
             } catch (DiskFault fault) {
                 all.shard().broken(of.partition, fault);
             }

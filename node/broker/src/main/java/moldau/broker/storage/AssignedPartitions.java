@@ -19,9 +19,11 @@ import moldau.log.TopicPartition;
 import moldau.replication.isr.Following;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.Replicas;
+import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.OwnSettings;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
@@ -222,7 +224,7 @@ public final class AssignedPartitions {
         if (isAppointed && (partition.isLeader() || partition.tier().mayLead(now.leaderEpoch()))) {
             lead(partition, now, image);
         } else {
-            follow(partition, now);
+            follow(partition, now, image);
         }
     }
 
@@ -244,7 +246,7 @@ public final class AssignedPartitions {
         return registered && !busy;
     }
 
-    private void follow(Partition partition, PartitionImage now) {
+    private void follow(Partition partition, PartitionImage now, ClusterImage image) {
         if (partition.isLeader()) {
             listener.leadsNoMore(partition);
             partition.stopLeading();
@@ -254,7 +256,8 @@ public final class AssignedPartitions {
         boolean same = partition.knownEpoch() == now.leaderEpoch()
                 && (someone ? before != null && before.leader() == now.leader() : before == null);
         if (same) return;
-        Following next = someone ? new Following(now.leader(), now.leaderEpoch()) : null;
+        boolean isMoldau = image.broker(now.leader()) instanceof BrokerImage leader && leader.isMoldau();
+        Following next = someone ? new Following(now.leader(), now.leaderEpoch(), isMoldau) : null;
         partition.follow(next, now.leaderEpoch());
         listener.follows(partition);
     }
@@ -321,7 +324,7 @@ public final class AssignedPartitions {
         if (!registered && self.isIn(delta.after())) begin(delta.after());
         boolean allTopics = false;
         for (ConfigResource resource : delta.configs()) {
-            allTopics |= resource.type() == ConfigResource.BROKER;
+            allTopics |= resource.type() == ConfigResource.BROKER && !resource.equals(OwnSettings.BACKUP);
             if (resource.type() == ConfigResource.TOPIC) retune(delta.after().topic(resource.name()), delta.after());
         }
         if (allTopics) for (var entry : delta.after().topics()) retune(entry.getValue(), delta.after());

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import moldau.base.fault.Malformed;
 import moldau.log.AbortedTransaction;
@@ -105,9 +106,30 @@ public final class TierCompaction implements AutoCloseable {
         }
         sieve.rewind();
         var groups = new ArrayList<Group>();
-        for (Piece piece : pieces) add(groups, measure(piece, history));
+        NavigableMap<Long, Integer> whole = withEarlierEpochs(history);
+        for (Piece piece : pieces) add(groups, measure(piece, whole));
         sieve.rewind();
+        assert groups.getFirst().outline.start() == pieces.getFirst().from() && groups.getLast().outline.end() == end();
         return groups;
+    }
+
+    /// Apache Kafka forgets the epochs below the first offset on its disk. Other replicas still know them, and compare
+    /// them with those of a new segment, so they are taken from the segments that it replaces.
+    private NavigableMap<Long, Integer> withEarlierEpochs(NavigableMap<Long, Integer> history) {
+        long knownFrom = history.isEmpty() ? Long.MAX_VALUE : history.firstKey();
+        var starts = new TreeMap<Integer, Long>();
+        history.forEach((start, epoch) -> starts.putIfAbsent(epoch, start));
+        for (Piece piece : pieces) {
+            for (var each : piece.segment().epochs()) {
+                long start = Math.max(each.offset(), piece.from());
+                boolean counts = start < Math.min(knownFrom, piece.to())
+                        && piece.segment().epochAt(start) == each.leaderEpoch();
+                if (counts) starts.merge(each.leaderEpoch(), start, Math::min);
+            }
+        }
+        var whole = new TreeMap<Long, Integer>();
+        starts.forEach((epoch, start) -> whole.put(start, epoch));
+        return whole;
     }
 
     private Group measure(Piece piece, NavigableMap<Long, Integer> history) {
@@ -124,6 +146,7 @@ public final class TierCompaction implements AutoCloseable {
             groups.add(next);
             return;
         }
+        assert last.outline.end() == next.outline.start() : last.outline.end() + " before " + next.outline.start();
         var both = new ArrayList<>(last.pieces);
         both.addAll(next.pieces);
         ClosedSegment.Outline one = last.outline;

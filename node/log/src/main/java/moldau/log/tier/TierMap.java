@@ -50,7 +50,8 @@ public final class TierMap {
             Map.Entry<Long, Integer> ours = history.floorEntry(offset);
             int theirs = segment.epochAt(offset);
             // Before the history begins, all that is known is that epochs never fall.
-            boolean agrees = ours != null ? theirs == ours.getValue()
+            // The broker that made the copy may not have known the first epochs either.
+            boolean agrees = ours != null ? theirs < 0 || theirs == ours.getValue()
                     : history.isEmpty() || theirs <= history.firstEntry().getValue();
             if (!agrees) return offset;
         }

@@ -20,20 +20,31 @@ package moldau.replication.isr;
 public final class Following {
     private final int leader;
     private final int epoch;
+    private final boolean isLeaderMoldau;
     private boolean isCutting;
     private boolean isFenced;
     private long pausedUntilMs = Long.MIN_VALUE;
     private int failures;
 
     public Following(int leader, int epoch) {
+        this(leader, epoch, true);
+    }
+
+    public Following(int leader, int epoch, boolean isLeaderMoldau) {
         assert leader >= 0 : leader;
         assert epoch >= 0 : epoch;
         this.leader = leader;
         this.epoch = epoch;
+        this.isLeaderMoldau = isLeaderMoldau;
     }
 
     public int leader() {
         return leader;
+    }
+
+    /// False if the leader may be an Apache broker.
+    public boolean isLeaderMoldau() {
+        return isLeaderMoldau;
     }
 
     /// Told with each fetch, so that a leader of another epoch refuses it.

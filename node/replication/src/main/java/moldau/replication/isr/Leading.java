@@ -177,6 +177,13 @@ public final class Leading {
         return of.endOffset >= highWatermark && of.endOffset >= startOffset;
     }
 
+    /// Whether the follower has deleted the records below `logStart` too. A follower that has not must not join the
+    /// in-sync replicas: those records would come back if it became the leader.
+    public boolean knowsStart(int id, long logStart) {
+        Progress of = progressOf(id);
+        return of != null && (of.startOffset < 0 || of.startOffset >= logStart);
+    }
+
     /// The life of a follower's broker that fetched last; -1 if it did not say.
     public long brokerEpochOf(int id) {
         Progress of = progressOf(id);

@@ -67,6 +67,17 @@ class LeadingTest {
     }
 
     @Test
+    void aFollowerKnowsTheStartOnlyWhenItHasSaidSo() {
+        Leading leading = three(THREE);
+
+        leading.fetched(new Leading.Follower(3, 1, 0), 10, 1);
+        assertFalse(leading.knowsStart(3, 4));
+
+        leading.fetched(new Leading.Follower(3, 1, 4), 10, 2);
+        assertTrue(leading.knowsStart(3, 4));
+    }
+
+    @Test
     void belowMinIsrNothingNewIsCommitted() {
         Leading leading = three(new Replicas(1, new int[] {1, 2, 3}, new int[] {1}, 2, 6));
 

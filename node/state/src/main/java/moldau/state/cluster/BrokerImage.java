@@ -27,6 +27,14 @@ public record BrokerImage(
         List<Uuid> directories,
         List<Uuid> cordoned) {
 
+    /// Moldau's brokers list this among the features that they support. It is never finalized, so it binds nobody.
+    public static final String MOLDAU_FEATURE = "moldau.version";
+
+    /// False for an Apache broker, and for a broker of a release that did not say.
+    public boolean isMoldau() {
+        return features.has(MOLDAU_FEATURE);
+    }
+
     /// May lead and be in sync.
     public boolean isActive() {
         return !fenced && !stopping;
