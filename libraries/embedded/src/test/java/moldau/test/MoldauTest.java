@@ -106,7 +106,7 @@ class MoldauTest {
     @Test
     void closedNodesLeaveNoThreadsFilesOrBuffers(@TempDir Path folder) throws Exception {
         Path descriptors = Path.of("/proc/self/fd");
-        assumeTrue(Files.isDirectory(descriptors));
+        assumeTrue(Files.isDirectory(descriptors), "this system does not list the open files of a process");
         Moldau.start().close();
         System.gc();
         long bytes = directBytes();

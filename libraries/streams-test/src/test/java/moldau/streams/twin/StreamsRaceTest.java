@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Measures [RacedProgram] on Apache's library and on ours, in turns, each as a process of its own, on Linux. No
 /// build runs it: `-Dstreams.race=filter,count,session,join,latency,stores` says which loads.
-@EnabledIfSystemProperty(named = "streams.race", matches = ".+")
+@EnabledIfSystemProperty(named = "streams.race", matches = ".+",
+        disabledReason = "a benchmark, which runs with -Dstreams.race")
 class StreamsRaceTest {
     private static final int RECORDS = Integer.getInteger("streams.records", 5_000_000);
     private static final List<String> SIDES = List.of(System.getProperty("streams.sides", "kafka,moldau").split(","));

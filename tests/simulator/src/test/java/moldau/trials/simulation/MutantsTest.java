@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Old bugs, put back, are found within their budgets: `tests/simulator/mutants.sh`. Part of `mvn -Pnightly`.
-@EnabledIfSystemProperty(named = "simulation.mutants", matches = "true")
+@EnabledIfSystemProperty(named = "simulation.mutants", matches = "true",
+        disabledReason = "it takes many minutes, and runs with -Pnightly")
 class MutantsTest {
     @Test
     void everyMutantIsFound() throws Exception {

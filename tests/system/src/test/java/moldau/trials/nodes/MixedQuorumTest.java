@@ -31,13 +31,15 @@ class MixedQuorumTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}")
+    @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
+            disabledReason = "it takes minutes, and runs with -Ptorture")
     void oneOfOursAmongTwoOfApacheWithStaticVoters() throws Exception {
         leadsInTurn(Voting.STATIC, Make.APACHE, Make.APACHE, Make.MOLDAU);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}")
+    @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
+            disabledReason = "it takes minutes, and runs with -Ptorture")
     void oneOfApacheAmongTwoOfOursFollowsAndLeads() throws Exception {
         leadsInTurn(Voting.DYNAMIC, Make.MOLDAU, Make.MOLDAU, Make.APACHE);
     }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A user moves broker by broker, and back: each node is stopped and the other program started on its
 /// directories, under load. Nothing is lost, reordered or refused.
-@EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}")
+@EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
+        disabledReason = "it takes minutes, and runs with -Ptorture")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
 class ReplacementTest {

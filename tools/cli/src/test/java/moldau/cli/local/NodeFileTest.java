@@ -39,7 +39,7 @@ class NodeFileTest {
     /// The clock was set an hour on since: by it the process began after the file was written.
     @Test
     void aClockThatIsSetDoesNotHideTheProcess() {
-        assumeFalse(written.birth().isEmpty());
+        assumeFalse(written.birth().isEmpty(), "this system does not report when a process started");
         assertNotNull(read(at(written.startedMs() - 48 * HOUR_MS, written.birth())).process());
     }
 
