@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import moldau.wire.batch.Batch;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
+import moldau.wire.batch.Batch;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Test;
 
@@ -143,6 +143,20 @@ final class LogRecoveryTest {
 
         assertEquals(new Appended.Duplicate(19, 19, 1000),
             append(again, Written.from(7, 0, 19, "v19")));
+    }
+
+    @Test
+    void aSnapshotOfBatchesThatAPowerCutTookIsNeverLoaded() {
+        for (int i = 0; i < 3; i++) append(log, Written.from(7, 0, i, "v" + i));
+        Written.close(log);
+        Disk.File segment = file("00000000000000000000.log");
+        segment.truncate(segment.size() / 3);
+        Log again = recovered();
+        for (int i = 0; i < 3; i++) append(again, "other");
+
+        again.truncateTo(3, NOW);
+
+        assertEquals(3, ((Appended.At) append(again, Written.from(7, 0, 1, "v1"))).lastOffset());
     }
 
     @Test

@@ -62,6 +62,31 @@ class VoterChangeTest {
         assertEquals(Outcome.BUSY, refused(new Request.RemoveVoter(TWO)));
     }
 
+    /// As a follower it has learned a high watermark, but a change by the former leader may still be under way.
+    @Test
+    void aHighWatermarkOfAnEarlierEpochDoesNotLetVotersChange() {
+        start(1);
+        for (ControlRecord each : List.<ControlRecord>of(
+                new ControlRecord.KraftVersion((short) 1), new ControlRecord.Voters(quorum.voters()))) {
+            log.entries.add(new MemoryLog.Entry(1, each, 0));
+            step(new Event.ControlAppended(log.endOffset() - 1, each));
+        }
+        step(new Event.Appended(2));
+        step(new Event.Synced(2));
+        for (Effect each : step(new Event.Requested(1, new Request.BeginEpoch(ONE, 2, 1)))) {
+            if (each instanceof Effect.Send(int _, Request.Fetch asked)) {
+                step(new Event.Answered(2, asked, new Answer.Records(1, 2, 2, 2, 0)));
+            }
+        }
+        assertEquals(2, quorum.highWatermark());
+        while (!quorum.isLeader()) {
+            nowMs = quorum.nextDeadlineMs();
+            vote(step(new Event.Ticked()), quorum.epoch());
+        }
+
+        assertEquals(Outcome.BUSY, refused(new Request.RemoveVoter(TWO)));
+    }
+
     @Test
     void whoLagsOrVotesAlreadyIsNotAdded() {
         lead(1);
