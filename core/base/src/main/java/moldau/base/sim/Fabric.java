@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The network between the hosts of a universe: who listens where, which ways are cut.
 ///
@@ -20,6 +22,7 @@ public final class Fabric {
     private final List<SimConnection> open = new ArrayList<>();
     private final Chance delays;
     private final Chance ties;
+    private Supplier<Consumer<byte[]>> taps = () -> _ -> { };
     private long connections;
 
     Fabric(Universe universe) {
@@ -53,6 +56,15 @@ public final class Fabric {
             SimHost there = connection.peerHost();
             if ((here == a && there == b) || (here == b && there == a)) connection.breakDown();
         }
+    }
+
+    /// Gives each connection that is accepted from now on an observer of the bytes that reach its accepting end.
+    public void tap(Supplier<Consumer<byte[]>> observers) {
+        taps = observers;
+    }
+
+    Consumer<byte[]> newTap() {
+        return taps.get();
     }
 
     boolean isCut(SimHost from, SimHost to) {

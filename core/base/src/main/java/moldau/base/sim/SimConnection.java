@@ -2,6 +2,7 @@ package moldau.base.sim;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
@@ -25,6 +26,8 @@ final class SimConnection implements Network.Connection {
     private final ArrayDeque<ByteBuffer> arrived = new ArrayDeque<>();
     private Network.Connection.Events events;
     private SimConnection other;
+    /// Null on the connecting end.
+    private Consumer<byte[]> tap;
     private Pipe in;
     private Pipe out;
     private State state = State.NEW;
@@ -58,6 +61,7 @@ final class SimConnection implements Network.Connection {
         in = new Pipe(universe, client, this, chance.bits());
         client.in = out;
         client.out = in;
+        tap = fabric.newTap();
         other = client;
         client.other = this;
         fabric.opened(this);
@@ -127,6 +131,7 @@ final class SimConnection implements Network.Connection {
                 readSoon();
             }
             case NOT -> {
+                if (tap != null) tap.accept(bytes);
                 arrived.add(ByteBuffer.wrap(bytes));
                 readSoon();
             }

@@ -14,6 +14,7 @@ public final class SimHost {
     private final Chance crashes;
     private int lives;
     private SimWorld life;
+    private RemoteService service;
     private boolean powered = true;
     private long stalledUntilNanos;
     private long pausedUntilNanos;
@@ -57,6 +58,17 @@ public final class SimHost {
         pausedUntilNanos = 0;
         life = new SimWorld(this, lives++, loops);
         return life;
+    }
+
+    /// Gives the processes that start from now on a service to call. They find it as an optional part, by any
+    /// interface that it implements.
+    public void use(RemoteService remote) {
+        service = remote;
+    }
+
+    /// @return null if there is none
+    RemoteService service() {
+        return service;
     }
 
     /// The process that was started last, or null.

@@ -10,14 +10,22 @@ import moldau.base.Work;
 /// while. Jobs of one lane follow each other; others overtake at random.
 final class SimWork implements Work {
     private final SimWorld world;
+    /// Null if jobs wait for disks.
+    private final RemoteService service;
     private final Chance chance;
     private final Map<Object, ArrayDeque<Item>> lanes = new HashMap<>();
 
     private record Item(Object lane, Job job, Loop answerOn, Done done) {}
 
+    /// A pool whose jobs wait for the disks of its host.
     SimWork(SimWorld world, long entity) {
+        this(world, "work", entity, null);
+    }
+
+    SimWork(SimWorld world, String name, long entity, RemoteService service) {
         this.world = world;
-        this.chance = new Chance(world.host().universe().seed(), "work", entity);
+        this.service = service;
+        this.chance = new Chance(world.host().universe().seed(), name, entity);
     }
 
     @Override
@@ -62,8 +70,9 @@ final class SimWork implements Work {
 
     private void after(moldau.base.Task task) {
         Universe universe = world.universe();
-        long soonest = Math.max(universe.nowNanos(), world.host().stalledUntilNanos());
-        long at = soonest + chance.tail(world.host().workNanos());
+        long stalledUntil = service == null ? world.host().stalledUntilNanos() : service.stalledUntilNanos();
+        long typical = service == null ? world.host().workNanos() : service.delayNanos();
+        long at = Math.max(universe.nowNanos(), stalledUntil) + chance.tail(typical);
         universe.add(at, chance.bits(), world, null, task);
     }
 }

@@ -1,5 +1,7 @@
 package moldau.base.sim;
 
+import java.util.Optional;
+import java.util.function.IntSupplier;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
@@ -14,6 +16,7 @@ import moldau.base.fault.DiskFault;
 /// One life of a process on a [SimHost]. When it ends, nothing of it happens any more.
 public final class SimWorld implements World {
     private final SimHost host;
+    private final long entity;
     private final SimLoops loops;
     private final SimNetwork network;
     private final SimWork work;
@@ -23,7 +26,7 @@ public final class SimWorld implements World {
 
     SimWorld(SimHost host, int life, int loops) {
         Universe universe = host.universe();
-        long entity = host.number() * 100_000L + life;
+        this.entity = host.number() * 100_000L + life;
         this.host = host;
         this.loops = new SimLoops(this, entity, loops);
         this.network = new SimNetwork(this, universe.fabric());
@@ -83,6 +86,16 @@ public final class SimWorld implements World {
     @Override
     public Work work() {
         return work;
+    }
+
+    @Override
+    public Work workApart(String name, IntSupplier threadsMax) {
+        return host.service() == null ? work : new SimWork(this, name, entity, host.service());
+    }
+
+    @Override
+    public <T> Optional<T> optionalPart(String part, Class<T> service) {
+        return Optional.ofNullable(host.service()).filter(service::isInstance).map(service::cast);
     }
 
     @Override

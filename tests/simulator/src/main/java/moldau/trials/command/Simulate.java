@@ -22,7 +22,7 @@ import moldau.trials.simulation.Trace;
 ///   swarm --only SEED,SEED                   these
 ///   scale [--brokers N] [--partitions N]     what a large cluster takes, with the costs of its work
 ///         [--restarts N]
-///   else: --shape single|brokers|quorum|changing|voting|tended|transacting
+///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
@@ -85,6 +85,7 @@ public final class Simulate {
             case "voting" -> Profile.Shape.VOTING;
             case "tended" -> Profile.Shape.tended(seed);
             case "transacting" -> Profile.Shape.transacting(seed);
+            case "everything" -> Profile.Shape.everything(seed);
             default -> throw new IllegalArgumentException("no shape " + options.text("shape", ""));
         };
         Plan plan = without(Plan.of(seed, Profile.drawn(seed, shape)));

@@ -14,7 +14,6 @@ import moldau.broker.partition.Partition;
 import moldau.client.TopicPartition;
 import moldau.log.AbortedTransaction;
 import moldau.log.Log;
-import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -46,7 +45,8 @@ final class Accounts implements Witness {
         this.stage = stage;
         this.cluster = cluster;
         this.ledger = new TransactionLedger(stage.verdict(), stage.reached(), this::start);
-        for (int i = 1; i <= TRANSACTORS; i++) transactors.add(new Transactor(stage, cluster, this, i));
+        int count = stage.profile().shape().isEverything() ? TRANSACTORS - 1 : TRANSACTORS;
+        for (int i = 1; i <= count; i++) transactors.add(new Transactor(stage, cluster, this, i));
         this.reader = new CommittedReader(stage, this);
     }
 
@@ -56,14 +56,16 @@ final class Accounts implements Witness {
         var chance = new Chance(stage.plan().seed(), NAME, 0);
         List<String> policies = List.of("compact", "compact", "compact,delete", "delete");
         // A replica or a copy that is behind for longer than that misses markers, as with Apache Kafka.
-        boolean markersAge = storage.replicas() == 1;
-        var configs = List.of(
+        boolean markersAge = stage.profile().shape().brokers() == 1 && !stage.profile().shape().isChanging();
+        var configs = new ArrayList<>(List.of(
                 config("internal.segment.bytes", 1024 << chance.below(3)),
                 config("cleanup.policy", policies.get(chance.below(policies.size()))),
                 config("retention.bytes", 4096 << chance.below(4)),
                 config("min.cleanable.dirty.ratio", 0.0),
                 config("delete.retention.ms", markersAge ? 1000 : 86_400_000),
-                config("min.insync.replicas", storage.inSyncMin()));
+                config("min.insync.replicas", storage.inSyncMin())));
+        boolean isTiered = stage.profile().shape().isEverything() && chance.below(4) > 0;
+        if (isTiered) configs.addAll(RemoteStorage.topicConfigs(chance));
         return CreateTopicsRequest.Topic.DEFAULT.withName(NAME).withNumPartitions(PARTITIONS)
                 .withReplicationFactor((short) storage.replicas()).withConfigs(configs);
     }
@@ -91,19 +93,23 @@ final class Accounts implements Witness {
         reader.quiet();
     }
 
+    void readAgain() {
+        reader.readAgain();
+    }
+
     @Override
     public void saw(String what, Object subject, long a, long b) {
         if (!(subject instanceof Partition partition) || !partition.name().topic().equals(NAME)) return;
         int index = partition.name().partition();
         Partition before = replicas.put(new Replica(stage.universe().acting().name(), index), partition);
-        if (before != null) starts[index] = Math.max(starts[index], before.log().startOffset());
+        if (before != null) starts[index] = Math.max(starts[index], before.log().earliestOffset());
         if (partition.log().cleanEnd() > 0 && what.equals("committed")) stage.reached().saw("accounts were compacted");
     }
 
     /// The furthest that the start of any replica has come. That it comes no further than it may, [Remains] checks.
     long start(int partition) {
         replicas.forEach((replica, held) -> starts[replica.partition()] =
-                Math.max(starts[replica.partition()], held.log().startOffset()));
+                Math.max(starts[replica.partition()], held.log().earliestOffset()));
         return starts[partition];
     }
 
@@ -118,8 +124,7 @@ final class Accounts implements Witness {
     Endpoint leader(int index) {
         PartitionImage partition = partition(index);
         if (partition == null || !partition.hasLeader()) return null;
-        BrokerImage.Listener listener = cluster.image().broker(partition.leader()).listeners().getFirst();
-        return new Endpoint(listener.host(), listener.port());
+        return Cluster.endpoint(cluster.image(), partition.leader());
     }
 
     /// What keeps it from being settled; empty if nothing does. A transaction that hangs on a replica does (I42).

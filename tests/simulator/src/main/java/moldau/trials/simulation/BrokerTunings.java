@@ -11,7 +11,7 @@ import java.util.List;
 /// Topics that say nothing themselves have these, too, and keep all they have.
 final class BrokerTunings {
     private static final String UNLOCKED = "listeners of simulated nodes have no locks";
-    private static final String TIERED = "simulated clusters have no tier";
+    private static final String TIERED = "tiered topics have values of their own; see TopicTunings";
     private static final String OF_TOPICS = "would let records go from topics that are to keep them; see TopicTunings";
     private static final String PLUG_INS = "simulated nodes load no plug-ins";
     private static final long DAY_MS = 86_400_000;
@@ -74,11 +74,9 @@ final class BrokerTunings {
                 to("group.consumer.assignor.offload.enable", true, false),
                 to("group.streams.assignor.offload.enable", true, false),
                 to("group.share.assignor.offload.enable", true, false),
-                never("errors.deadletterqueue.*", "simulated applications are in no share group"),
+                never("errors.deadletterqueue.*", "the topic of dead letters is there from the start"),
                 never("log.remote.*", TIERED),
                 never("log.local.retention.*", TIERED),
-                never("remote.*", TIERED),
-                never("follower.fetch.last.tiered.offset.enable", TIERED),
                 never("cordoned.log.dirs", "a topic that is made anew would have no place"),
                 never("listeners", "fixed while a node runs"),
                 never("listener.security.protocol.map", "fixed while a node runs"),
@@ -87,5 +85,20 @@ final class BrokerTunings {
                 never("principal.builder.class", PLUG_INS),
                 never("sasl.*", UNLOCKED),
                 never("ssl.*", UNLOCKED));
+    }
+
+    /// What is changed as well where brokers have remote storage.
+    static List<Tuning> ofTier() {
+        return List.of(
+                to("follower.fetch.last.tiered.offset.enable", true, false),
+                to("remote.log.manager.copy.max.bytes.per.second", 4096, Long.MAX_VALUE),
+                to("remote.log.manager.fetch.max.bytes.per.second", 4096, Long.MAX_VALUE),
+                to("remote.log.manager.copier.thread.pool.size", 10, 5),
+                to("remote.log.manager.expiration.thread.pool.size", 10, 5),
+                to("remote.log.manager.follower.thread.pool.size", 2, 1),
+                to("remote.log.reader.threads", 10, 5),
+                to("remote.fetch.max.wait.ms", 500, 100),
+                to("remote.list.offsets.request.timeout.ms", 30_000, 1000),
+                to("remote.log.index.file.cache.total.size.bytes", 1 << 30, 1 << 20));
     }
 }

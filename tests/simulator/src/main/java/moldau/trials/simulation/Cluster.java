@@ -10,6 +10,7 @@ import moldau.base.sim.Universe;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Voter;
 import moldau.replication.raft.VoterSet;
+import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.Uuid;
 
@@ -39,7 +40,7 @@ final class Cluster {
         var chance = new Chance(stage.plan().seed(), "cluster", 0);
         for (int id = 1; id <= shape.machines(); id++) {
             machines.add(new Machine(stage, stage.universe().host(name(id)), addresses(id, stage),
-                    shape.disks(), 1 + chance.below(2)));
+                    shape.disks(), shape.isEverything() ? 2 + chance.below(3) : 1 + chance.below(2)));
         }
     }
 
@@ -126,6 +127,7 @@ final class Cluster {
             settings.put("transaction.state.log.replication.factor", "" + storage.replicas());
             settings.put("transaction.state.log.min.isr", "" + storage.inSyncMin());
         }
+        if (shape.isEverything()) EverythingProfile.settings(seed, storage, settings);
         profile.tempo(seed).into(settings);
         return settings;
     }
@@ -155,6 +157,12 @@ final class Cluster {
     /// Where clients find a broker in most of its lives.
     Endpoint endpoint(Machine broker) {
         return new Endpoint(name(broker.id()), CLIENT_PORT);
+    }
+
+    /// Where clients find a broker, as the metadata says.
+    static Endpoint endpoint(ClusterImage image, int broker) {
+        BrokerImage.Listener listener = image.broker(broker).listeners().getFirst();
+        return new Endpoint(listener.host(), listener.port());
     }
 
     Machine machine(int id) {

@@ -58,6 +58,12 @@ final class CommittedReader implements Resident {
         quiet = true;
     }
 
+    /// Reads all partitions from the beginning once more.
+    void readAgain() {
+        consumer.seekToBeginning(Accounts.partitions());
+        Arrays.fill(next, 0);
+    }
+
     /// Whether it has read all that writers know to be committed.
     boolean isDone() {
         for (int i = 0; i < next.length; i++) {

@@ -109,7 +109,8 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
     }
 
     static boolean isRotten(long seed, Profile profile) {
-        return profile.storage().replicas() > 2 && new Chance(seed, "rotten", 0).below(ROTTEN_ONE_IN) == 0;
+        return profile.storage().replicas() > 2 && !profile.shape().isEverything()
+                && new Chance(seed, "rotten", 0).below(ROTTEN_ONE_IN) == 0;
     }
 
     /// The floods of some seeds, numbered so that no other changes its number.
@@ -146,7 +147,7 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
         return new Chance(seed, "configurations", 0).below(CONFIGURED_ONE_IN) == 0;
     }
 
-    private static List<Fault> drawn(long seed, String purpose, int from, List<FaultKind> kinds,
+    static List<Fault> drawn(long seed, String purpose, int from, List<FaultKind> kinds,
             long everyMs, Profile.Troubles troubles, long untilNanos) {
         var faults = new ArrayList<Fault>();
         long atNanos = 0;

@@ -97,7 +97,16 @@ public enum FaultKind {
     /// It is deleted and made anew.
     RENEW("F76", 1, On.CLUSTER),
     /// All brokers get another value of a setting.
-    ADJUST("F77", 2, On.CLUSTER);
+    ADJUST("F77", 2, On.CLUSTER),
+    /// Calls to the object store fail: all, those of one kind, or some after they took effect. This and the next ones
+    /// happen where [Everything] is on.
+    FAIL_STORE("F78", 4, On.CLUSTER),
+    /// Calls to the object store hang for a while.
+    STALL_STORE("F79", 2, On.CLUSTER),
+    /// They take ten times as long.
+    SLOW_STORE("F80", 1, On.CLUSTER),
+    /// All clients get low quotas for a while.
+    THROTTLE("F57", 3, On.CLUSTER);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
     static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
@@ -112,6 +121,8 @@ public enum FaultKind {
     /// What operators do to the topic they tend, in [Profile.Shape#isTended] clusters, with draws of its own.
     static final List<FaultKind> TENDING = List.of(DELETE_RECORDS, TUNE, GROW, REPLICATE, ELECT, RENEW, ADJUST);
 
+    /// What befalls the object store and the quotas, with draws of its own.
+    static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
             RETIRE, ROT, FLOOD);
 
@@ -139,7 +150,7 @@ public enum FaultKind {
     /// Whether it has draws of its own, so that no other changes with it.
     boolean isDrawnApart() {
         return APART.contains(this) || CHANGES.contains(this) || SICKNESSES.contains(this)
-                || STRAINS.contains(this) || TENDING.contains(this);
+                || STRAINS.contains(this) || TENDING.contains(this) || OF_SERVICES.contains(this);
     }
 
     On on() {

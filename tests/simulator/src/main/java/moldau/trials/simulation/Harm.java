@@ -101,7 +101,10 @@ final class Harm {
     }
 
     private boolean change(Fault fault) {
-        if (operators.accounts() != null && fault.isTending()) return operators.accountsOperator().happen(fault);
+        if (EverythingProfile.isOwn(fault)) return operators.everything().happen(fault, aftermath);
+        if (operators.accountsOperator() != null && fault.isTending()) {
+            return operators.accountsOperator().happen(fault);
+        }
         switch (fault.kind()) {
             case RECREATE -> {
                 return operators.fleeting().renew();

@@ -17,7 +17,8 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
-/// A member of a group of the classic kind: works on records, then commits how far it came.
+/// A member of a group: works on records, then commits how far it came. It speaks the classic protocol; where
+/// [Everything] is on, each life draws one of the two.
 final class Member implements Resident {
     private static final long POLL_NANOS = 50_000_000L;
 
@@ -51,16 +52,17 @@ final class Member implements Resident {
         floors = new HashMap<>();
         positionsMin = new TreeMap<>();
         uncommitted = new TreeMap<>();
-        consumer = Consumer.open(world, Map.of(
+        var settings = new HashMap<>(Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "group.id", "group",
                 "auto.offset.reset", "earliest",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "enable.auto.commit", "false",
-                "session.timeout.ms", "6000",
-                "heartbeat.interval.ms", "1000",
                 "max.poll.interval.ms", "20000",
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs()));
+        settings.putAll(stage.profile().shape().isEverything() ? EverythingProfile.groupProtocol(chance)
+                : Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "1000"));
+        consumer = Consumer.open(world, settings);
         var topics = new LinkedHashSet<String>();
         for (TopicPartition each : stage.partitions()) topics.add(each.topic());
         consumer.subscribe(topics, new Assignment());

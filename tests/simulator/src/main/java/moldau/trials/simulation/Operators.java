@@ -15,9 +15,11 @@ import moldau.wire.Uuid;
 /// @param steward of what is tended
 /// @param inspector looks on there
 /// @param accounts null where nobody writes in transactions
+/// @param accountsOperator null there as well, and where everything is on
+/// @param everything null in all other shapes
 record Operators(
         Operator operator, Fleeting fleeting, Tended tended, Steward steward, Inspector inspector, Accounts accounts,
-        AccountsOperator accountsOperator) {
+        AccountsOperator accountsOperator, Everything everything) {
 
     static Operators of(Stage stage, Cluster cluster, ReplicaLedger replicas) {
         Profile.Shape shape = stage.profile().shape();
@@ -27,12 +29,15 @@ record Operators(
                 shape.isChanging() ? new Fleeting(stage, cluster) : null,
                 tended, tended == null ? null : new Steward(stage, cluster, tended),
                 tended == null ? null : new Inspector(stage),
-                accounts, accounts == null ? null : new AccountsOperator(stage, cluster, accounts));
+                accounts,
+                accounts == null || shape.isEverything() ? null : new AccountsOperator(stage, cluster, accounts),
+                shape.isEverything() ? new Everything(stage, cluster, replicas, tended) : null);
     }
 
     void start() {
         if (operator != null) operator.start();
-        if (accounts != null) accountsOperator.start();
+        if (accountsOperator != null) accountsOperator.start();
+        if (everything != null) everything.start();
         if (steward == null) return;
         steward.start();
         inspector.start();
@@ -43,6 +48,14 @@ record Operators(
         if (fleeting != null) fleeting.quiet();
         if (tended != null) tended.quiet();
         if (accounts != null) accounts.quiet();
+        if (everything != null) everything.quiet();
+    }
+
+    /// Has their topics read from the beginning once more. For a cluster with everything on.
+    void readAgain() {
+        tended.readAgain();
+        accounts.readAgain();
+        everything.readAgain();
     }
 
     /// Looks at what is new in the metadata.
@@ -75,6 +88,7 @@ record Operators(
     String whatIsMissing() {
         String missing = fleeting == null ? "" : fleeting.whatIsMissing();
         if (missing.isEmpty() && accounts != null) missing = accounts.whatIsMissing();
-        return missing.isEmpty() && tended != null ? tended.whatIsMissing() : missing;
+        if (missing.isEmpty() && tended != null) missing = tended.whatIsMissing();
+        return missing.isEmpty() && everything != null ? everything.whatIsMissing() : missing;
     }
 }

@@ -12,6 +12,13 @@ import java.util.Set;
 public record Plan(long seed, Profile profile, List<Fault> faults, long untilNanos) {
 
     public static Plan of(long seed, Profile profile) {
+        List<Fault> faults = profile.shape().isEverything() ? EverythingProfile.faults(seed, profile)
+                : faults(seed, profile);
+        faults.sort(Comparator.comparingLong(Fault::atNanos));
+        return new Plan(seed, profile, List.copyOf(faults), Long.MAX_VALUE);
+    }
+
+    private static List<Fault> faults(long seed, Profile profile) {
         long untilNanos = profile.seconds() * 1_000_000_000L;
         List<Fault> faults = Fault.drawn(seed, profile.troubles(), untilNanos);
         faults.addAll(Fault.ambushes(seed, profile.troubles(), untilNanos));
@@ -26,12 +33,12 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         faults.addAll(Fault.votings(seed, profile, untilNanos));
         faults.addAll(Fault.configurations(seed, profile.troubles(), untilNanos));
         faults.addAll(Fault.tendings(seed, profile, untilNanos));
-        faults.sort(Comparator.comparingLong(Fault::atNanos));
-        return new Plan(seed, profile, List.copyOf(faults), Long.MAX_VALUE);
+        return faults;
     }
 
     /// Whether somebody changes what the cluster is; also if the changes are left out.
     boolean hasOperator() {
+        if (profile.shape().isEverything()) return false;
         return profile.shape().isChanging() || profile.shape().isVoting() || Fault.isConfigured(seed)
                 || release().isOld();
     }

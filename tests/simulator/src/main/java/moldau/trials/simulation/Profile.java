@@ -20,8 +20,10 @@ public record Profile(
     /// @param disks of each machine, a log directory on each
     /// @param isTended whether operators delete records of a topic, and change how it is kept, see [Tended]
     /// @param isTransacting whether a topic is written in transactions, see [Accounts]
+    /// @param isEverything whether all other features are on as well, see [Everything]
     public record Shape(
-            int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting) {
+            int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting,
+            boolean isEverything) {
         /// One node that is everything.
         public static final Shape SINGLE = new Shape(1, 1, true, 1, false);
         /// One controller, three brokers.
@@ -41,7 +43,7 @@ public record Profile(
 
         /// One without transactions.
         public Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended) {
-            this(controllers, brokers, combined, disks, isTended, false);
+            this(controllers, brokers, combined, disks, isTended, false, false);
         }
 
         public static Shape drawn(long seed) {
@@ -65,7 +67,12 @@ public record Profile(
         /// One of those clusters that have [Accounts]. No seed draws it by itself, so that each stays the run it is.
         public static Shape transacting(long seed) {
             Shape of = TENDED.get(new Chance(seed, "transacting", 0).below(TENDED.size()));
-            return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true);
+            return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true, false);
+        }
+
+        /// One of those clusters that have [Everything] on. No seed draws it by itself either.
+        public static Shape everything(long seed) {
+            return EverythingProfile.shape(seed);
         }
 
         /// Whether topics, replicas and disks come and go.
@@ -136,11 +143,12 @@ public record Profile(
 
     /// How soon its nodes lose patience.
     Tempo tempo(long seed) {
-        return Tempo.drawn(seed, weather);
+        return shape.isEverything() ? EverythingProfile.tempo(seed) : Tempo.drawn(seed, weather);
     }
 
     /// The profile of a seed.
     public static Profile drawn(long seed, Shape shape) {
+        if (shape.isEverything()) return EverythingProfile.drawn(seed, shape);
         var chance = new Chance(seed, "profile", 0);
         int replicas = Math.min(3, shape.brokers());
         boolean fsync = replicas < 3 || chance.below(3) == 0;

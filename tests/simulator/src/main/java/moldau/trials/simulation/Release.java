@@ -13,14 +13,20 @@ import moldau.wire.record.MetadataRecord;
 ///
 /// @param metadataVersion at first
 /// @param isOld whether there is something to upgrade
-record Release(short metadataVersion, boolean isOld) {
+/// @param hasOldTransactions whether `transaction.version` is 1, so that producers do without KIP-890
+record Release(short metadataVersion, boolean isOld, boolean hasOldTransactions) {
     private static final int OLD_ONE_IN = 6;
+    private static final int OLD_TRANSACTIONS_ONE_IN = 3;
 
     static Release drawn(long seed, Profile profile) {
+        if (profile.shape().isEverything()) {
+            boolean hasOldTransactions = new Chance(seed, "release", 0).below(OLD_TRANSACTIONS_ONE_IN) == 0;
+            return new Release(Features.METADATA_LATEST, false, hasOldTransactions);
+        }
         boolean isOld = new Chance(seed, "release", 0).below(OLD_ONE_IN) == 0;
         short least = least(profile);
         int older = new Chance(seed, "release", 1).below(Features.METADATA_LATEST - least);
-        return isOld ? new Release((short) (least + older), true) : new Release(Features.METADATA_LATEST, false);
+        return new Release(isOld ? (short) (least + older) : Features.METADATA_LATEST, isOld, false);
     }
 
     /// Below it what the budget of faults takes for granted does not hold, or a shape is not there.
@@ -39,6 +45,8 @@ record Release(short metadataVersion, boolean isOld) {
         if (metadataVersion >= Features.METADATA_4_0_IV1 && !hasEligible) {
             records.add(FeatureLevelRecord.DEFAULT.withName(Features.ELR).withFeatureLevel((short) 1));
         }
+        records.replaceAll(each -> hasOldTransactions && each instanceof FeatureLevelRecord it
+                && it.name().equals(Features.TRANSACTION) ? it.withFeatureLevel((short) 1) : each);
         return records;
     }
 }

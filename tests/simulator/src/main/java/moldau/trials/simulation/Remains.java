@@ -142,7 +142,7 @@ final class Remains {
     }
 
     /// Up to where segments may have been deleted, whatever is in them.
-    private long startMax(TopicPartition partition) {
+    long startMax(TopicPartition partition) {
         Book book = book(partition);
         long start = Math.max(book.deletedTo, book.expiredTo);
         long end = committedEnd.applyAsLong(partition);
@@ -188,13 +188,14 @@ final class Remains {
     /// Compares a replica's log, at the end of all, with what senders were told.
     ///
     /// @param log record numbers by offset; negative where there is no record of ours
-    void audit(TopicPartition partition, long[] log, String of) {
+    /// @param remoteEnd the records before it are in remote storage only, where readers have looked for them
+    void audit(TopicPartition partition, long[] log, long remoteEnd, String of) {
         terms.look();
         Book book = book(partition);
         long startMax = startMax(partition);
         long compactedTo = compactedTo(partition);
         Map<Integer, Long> last = places(partition, log, of);
-        for (Kept each : book.byOffset.values()) {
+        for (Kept each : book.byOffset.tailMap(remoteEnd).values()) {
             long found = each.offset < log.length ? log[(int) each.offset] : -1;
             if (found == each.record) continue;
             verdict.check(found < 0, "I19", of + " has record " + found + " of " + partition + " at offset "

@@ -66,8 +66,13 @@ final class ReplicaLedger implements Witness {
     /// The high watermark that a machine knows. Looked up, for it also moves untold: when a log begins anew at its
     /// leader's start.
     long known(Machine machine, LogId log) {
-        Partition held = known.get(new Known(machine.host().name(), log));
+        Partition held = held(machine.host(), log);
         return held == null ? 0 : held.log().highWatermark();
+    }
+
+    /// The replica that a host told of last; null if it never had one.
+    Partition held(SimHost host, LogId log) {
+        return known.get(new Known(host.name(), log));
     }
 
     /// The highest offset before which any leader took a log for committed.

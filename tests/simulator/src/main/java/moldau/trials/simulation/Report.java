@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.List;
 import java.util.Map;
+import moldau.wire.message.Api;
 
 /// What became of a run.
 ///
@@ -10,10 +11,11 @@ import java.util.Map;
 /// @param nanos virtual time that passed
 /// @param fingerprint of everything that happened: equal for equal plans
 /// @param reached how often which state was seen
+/// @param requests how many of each API reached a node
 /// @param cause what the code threw, where it noticed by itself; else null
 public record Report(
         Plan plan, Violation violation, List<Fault> done, long nanos, long events,
-        long fingerprint, int sent, int acknowledged, Map<String, Integer> reached,
+        long fingerprint, int sent, int acknowledged, Map<String, Integer> reached, Map<Api, Integer> requests,
         Throwable cause) {
 
     public boolean held() {

@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
@@ -20,6 +21,8 @@ final class Sender implements Resident {
     private final SimHost host;
     private final int number;
     private final Chance chance;
+    /// Null where the run ends without a last record for each partition.
+    private final LastRecords last;
     private int lives;
     private SimWorld world;
     private Producer producer;
@@ -31,6 +34,7 @@ final class Sender implements Resident {
         this.number = number;
         this.host = stage.universe().host("sender" + number);
         this.chance = new Chance(stage.plan().seed(), "sender", number);
+        this.last = stage.profile().shape().isEverything() ? new LastRecords() : null;
     }
 
     @Override
@@ -71,11 +75,17 @@ final class Sender implements Resident {
         return unheard == 0;
     }
 
+    /// Names a partition that has not taken its last record; empty if there is none.
+    String whatIsMissing() {
+        return last == null ? "" : last.whatIsMissing(stage.partitions());
+    }
+
     private void turn() {
-        if (quiet) return;
+        if (quiet && last == null) return;
         TopicPartition partition = partition();
         if (producer.knows(partition.topic())) {
-            if (unheard < UNHEARD_MAX) burst(partition);
+            if (quiet) last.send(stage.partitions(), this::send);
+            else if (unheard < UNHEARD_MAX) burst(partition);
             again();
         } else {
             producer.learn(partition.topic()).whenComplete((_, _) -> again());
@@ -93,14 +103,15 @@ final class Sender implements Resident {
     }
 
     private void burst(TopicPartition partition) {
-        Profile.Load load = stage.profile().load();
-        for (int left = 1 + chance.below(load.burst()); left > 0; left--) {
-            long record = stage.ledger().sending(partition, number * 1000 + lives);
-            byte[] value = Tag.of(record, partition, load.valueBytes());
-            unheard++;
-            producer.send(new Event(partition.topic(), partition.partition(), Event.NOW, null, value,
-                    List.of())).whenComplete((sent, failure) -> heard(record, sent, failure));
-        }
+        for (int left = 1 + chance.below(stage.profile().load().burst()); left > 0; left--) send(partition);
+    }
+
+    private CompletableFuture<Sent> send(TopicPartition partition) {
+        long record = stage.ledger().sending(partition, number * 1000 + lives);
+        byte[] value = Tag.of(record, partition, stage.profile().load().valueBytes());
+        unheard++;
+        return producer.send(new Event(partition.topic(), partition.partition(), Event.NOW, null, value, List.of()))
+                .whenComplete((sent, failure) -> heard(record, sent, failure));
     }
 
     private void heard(long record, Sent sent, Throwable failure) {

@@ -9,6 +9,7 @@ import moldau.base.Witness;
 import moldau.base.sim.SimDisk;
 import moldau.base.sim.Universe;
 import moldau.client.TopicPartition;
+import moldau.log.Log;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -20,7 +21,8 @@ import moldau.state.cluster.TopicImage;
 /// 2. *Liveness.* All faults end. Within [#SETTLE_SECONDS] every sender has heard of every record,
 ///    every reader has read all that was acknowledged, and so has the group (I63, I66).
 /// 3. *Audit.* The files of all replicas are read and compared with each other (I13) and with what
-///    the clients were told (I19, I29).
+///    the clients were told (I19, I29). Where [Everything] is on, much is in remote storage only, so clients
+///    first read all topics once more.
 public final class Simulation {
     /// The bound of progress after healing, beyond a sender's own delivery timeout and the fail-over of
     /// quorum and brokers: a group must be assigned. What readers need for all there is comes on top.
@@ -46,6 +48,7 @@ public final class Simulation {
     private final Harm harm;
     private final ReplicaLedger replicas;
     private final Presidents presidents;
+    private final RequestTally requests = new RequestTally();
     private Throwable cause;
 
     private Simulation(Plan plan, Trace trace) {
@@ -64,10 +67,12 @@ public final class Simulation {
         this.replicas = new ReplicaLedger(stage, cluster, this::excuses);
         this.operators = Operators.of(stage, cluster, replicas);
         if (operators.accounts() != null) residents.addAll(operators.accounts().clients());
+        if (operators.everything() != null) residents.addAll(operators.everything().clients());
         this.harm = new Harm(stage, cluster, residents, operators);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
         var images = new ImageLedger(stage, cluster, replicas);
+        universe.fabric().tap(requests::newTap);
         universe.witness(new Witness() {
             @Override
             public void saw(String what, Object subject, long a, long b) {
@@ -77,6 +82,7 @@ public final class Simulation {
                 images.saw(what, subject, a, b);
                 if (operators.accounts() != null) operators.accounts().saw(what, subject, a, b);
                 operators.look();
+                if (operators.everything() != null) operators.everything().saw(what, subject, a, b);
                 harm.ambush().saw(what, subject, a, b);
             }
         });
@@ -118,13 +124,21 @@ public final class Simulation {
         harm.schedule(plan.faults());
         if (goesOn(() -> false, plan.profile().seconds() * SECOND)) return;
         heal();
+        if (!settles()) return;
+        if (operators.everything() != null) {
+            operators.readAgain();
+            if (!settles()) return;
+        }
+        audit();
+    }
+
+    private boolean settles() {
         long bound = (SETTLE_SECONDS + plan.profile().load().deliveryTimeoutMs() / 1000
                 + plan.profile().tempo(plan.seed()).failoverMs() / 1000 + secondsToReadAll()) * SECOND;
         boolean settled = goesOn(this::isSettled, bound);
-        if (stage.verdict().isBroken() || isCutShort()) return;
-        stage.verdict().check(settled, "I66", "not settled within " + bound / SECOND
+        if (stage.verdict().isBroken() || isCutShort()) return false;
+        return stage.verdict().check(settled, "I66", "not settled within " + bound / SECOND
                 + " s after healing: " + whatIsMissing());
-        if (settled) audit();
     }
 
     private void heal() {
@@ -156,6 +170,7 @@ public final class Simulation {
     private void look(java.util.function.BooleanSupplier done, boolean[] over, long end) {
         if (universe.nowNanos() >= end) return;
         presidents.look(LOOK_NANOS / 1_000_000);
+        if (operators.everything() != null) operators.everything().look();
         if (done.getAsBoolean()) over[0] = true;
         else universe.after(LOOK_NANOS, () -> look(done, over, end));
     }
@@ -178,6 +193,7 @@ public final class Simulation {
         }
         for (Sender each : senders) {
             if (!each.isIdle()) return each.host() + " has not heard of all it sent";
+            if (!each.whatIsMissing().isEmpty()) return each.whatIsMissing();
         }
         for (Reader each : readers) {
             if (!each.isDone()) return each.host() + " has not read all that was acknowledged";
@@ -262,6 +278,7 @@ public final class Simulation {
 
     private void audit() {
         if (operators.accounts() != null) operators.accounts().audit();
+        if (operators.everything() != null) operators.everything().audit();
         ClusterImage image = cluster.image();
         for (TopicPartition each : stage.partitions()) audit(image.topic(each.topic()), each, each);
         for (TopicImage topic : operators.topics(image)) {
@@ -280,7 +297,9 @@ public final class Simulation {
             for (int i = 0; i < partition.replicas().size(); i++) {
                 Machine replica = cluster.machine(partition.replicas().get(i));
                 Copy copy = Copy.read(replica, each, topic.id());
-                operators.tended().remains().audit(name, copy.records(), replica.toString());
+                Log log = replicas.held(replica.host(), new LogId(topic.id(), each.partition())).log();
+                long remoteEnd = log.settings().tiering().isOn() ? log.startOffset() : 0;
+                operators.tended().remains().audit(name, copy.records(), remoteEnd, replica.toString());
             }
             return;
         }
@@ -305,6 +324,6 @@ public final class Simulation {
         for (Machine each : cluster.machines()) fingerprint = fingerprint * 31 + each.fingerprint();
         return new Report(plan, stage.verdict().violation(), List.copyOf(harm.done()),
                 universe.nowNanos(), universe.events(), fingerprint, stage.ledger().sent(),
-                stage.ledger().acknowledged(), stage.reached().counts(), cause);
+                stage.ledger().acknowledged(), stage.reached().counts(), requests.counts(), cause);
     }
 }

@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.base.sim.Universe;
@@ -15,14 +16,14 @@ import moldau.client.net.Links;
 /// @param bootstrap where clients begin, as in `bootstrap.servers`
 record Stage(
         Universe universe, Plan plan, Verdict verdict, Reached reached, Canon canon, Ledger ledger,
-        GroupLedger group, String bootstrap, Trace trace) {
+        GroupLedger group, StartLedger starts, String bootstrap, Trace trace) {
 
     static Stage of(Universe universe, Plan plan, String bootstrap, Trace trace) {
         var verdict = new Verdict(universe);
         var reached = new Reached();
         var canon = new Canon(verdict);
         return new Stage(universe, plan, verdict, reached, canon, new Ledger(verdict, canon),
-                new GroupLedger(verdict, reached, "group"), bootstrap, trace);
+                new GroupLedger(verdict, reached, "group"), new StartLedger(verdict, reached), bootstrap, trace);
     }
 
     /// For who looks at the run.
@@ -49,6 +50,10 @@ record Stage(
             }
         }
         return all;
+    }
+
+    static List<TopicPartition> partitions(String topic, int count) {
+        return IntStream.range(0, count).mapToObj(i -> new TopicPartition(topic, i)).toList();
     }
 
     static String topic(int number) {

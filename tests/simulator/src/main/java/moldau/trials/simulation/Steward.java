@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
@@ -72,7 +73,7 @@ final class Steward {
         int index = fault.victim() % topic.partitionCount();
         switch (fault.kind()) {
             case DELETE_RECORDS -> {
-                return deleteRecords(fault, topic.partition(index), index);
+                return deleteRecords(fault, topic, index);
             }
             case TUNE -> tune(fault);
             case ADJUST -> adjust(fault);
@@ -87,7 +88,8 @@ final class Steward {
     }
 
     /// Up to anywhere: mostly into the middle of a batch.
-    private boolean deleteRecords(Fault fault, PartitionImage partition, int index) {
+    private boolean deleteRecords(Fault fault, TopicImage topic, int index) {
+        PartitionImage partition = topic.partition(index);
         if (!partition.hasLeader() || index >= tended.partitions()) return false;
         TopicPartition name = tended.name(index);
         long end = stage.ledger().acknowledgedEnd(name);
@@ -96,6 +98,7 @@ final class Steward {
         long offset = end - fault.other() % (end - before);
         stage.says("operator deletes " + name + " before offset " + offset);
         tended.remains().deleting(name, offset);
+        stage.starts().requested(new TopicPartition(Tended.NAME, index), offset);
         Endpoint leader = cluster.endpoint(cluster.machine(partition.leader()));
         links.ask(leader, DeleteRecordsRequest.DEFAULT
                 .withTopics(List.of(new DeleteRecordsRequest.Topic(Tended.NAME,
@@ -103,16 +106,18 @@ final class Steward {
                 .withTimeoutMs(stage.profile().load().requestTimeoutMs()))
                 .whenComplete((answer, failure) -> {
                     heard(answer, failure);
-                    if (answer != null) deleted((DeleteRecordsResponse) answer, name);
+                    if (answer != null) deleted((DeleteRecordsResponse) answer, name, topic);
                 });
         return true;
     }
 
-    private void deleted(DeleteRecordsResponse answer, TopicPartition name) {
+    private void deleted(DeleteRecordsResponse answer, TopicPartition name, TopicImage before) {
         DeleteRecordsResponse.Partition it = answer.topics().getFirst().partitions().getFirst();
         stage.reached().saw(it.errorCode() == Errors.NONE ? "records were deleted"
                 : "a deletion of records was refused");
         if (it.errorCode() != Errors.NONE) return;
+        RecordDeletion.answered(stage, cluster, new LogId(before.id(), name.partition()),
+                before.partition(name.partition()), it.lowWatermark());
         // Until it is noted a broker that ends may forget it, as Apache Kafka's do.
         int lives = cluster.lives();
         stage.universe().after(NOTED_NANOS, () -> {
@@ -142,19 +147,20 @@ final class Steward {
     }
 
     private void tune(Fault fault) {
-        List<Tuning> all = changed(TopicTunings.all(stage.profile().storage()));
+        List<Tuning> all = changed(TopicTunings.all(stage.profile().storage()), TopicTunings.ofTier());
         // How it is cleaned up matters most.
         int drawn = (fault.victim() >> 4) % (2 * all.size());
         set(ConfigResource.TOPIC, Tended.NAME, drawn < all.size() ? all.get(drawn) : all.get(drawn % 3), fault);
     }
 
     private void adjust(Fault fault) {
-        List<Tuning> all = changed(BrokerTunings.all(stage.profile().storage()));
+        List<Tuning> all = changed(BrokerTunings.all(stage.profile().storage()), BrokerTunings.ofTier());
         set(ConfigResource.BROKER, "", all.get((fault.victim() >> 4) % all.size()), fault);
     }
 
-    private static List<Tuning> changed(List<Tuning> all) {
-        return all.stream().filter(each -> !each.values().isEmpty()).toList();
+    private List<Tuning> changed(List<Tuning> all, List<Tuning> ofTier) {
+        Stream<Tuning> more = stage.profile().shape().isEverything() ? ofTier.stream() : Stream.empty();
+        return Stream.concat(all.stream(), more).filter(each -> !each.values().isEmpty()).toList();
     }
 
     private void set(byte type, String name, Tuning tuning, Fault fault) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
@@ -38,6 +39,10 @@ final class Tended {
     private static final int ONE_IN_AGAIN = 3;
     private static final int ONE_IN_TOMBSTONES = 8;
     private static final int ONE_IN_REREADS = 100;
+    /// Where [Everything] is on, a turn sends less often, and a few records come from a clock that is far ahead.
+    private static final int ONE_IN_SENDS = 4;
+    private static final int ONE_IN_AHEAD = 150;
+    private static final long AHEAD_MS = 3_000_000;
 
     private final Stage stage;
     private final Cluster cluster;
@@ -47,6 +52,10 @@ final class Tended {
     private final TermsInForce terms;
     /// By topic, in the ledgers.
     private final Map<Uuid, String> names = new HashMap<>();
+    private final boolean isTiered;
+    /// From this time on it is idle until the faults have ended, so that all its records leave the disk.
+    private final long idleFromNanos;
+    private final LastRecords last = new LastRecords();
     private SimWorld world;
     private Links links;
     private Producer producer;
@@ -69,6 +78,9 @@ final class Tended {
                 name -> replicas.committedEnd(log(name)));
         this.terms = new TermsInForce(cluster, NAME, remains::over);
         remains.under(terms);
+        this.isTiered = stage.profile().shape().isEverything();
+        this.idleFromNanos = isTiered && chance.below(2) == 0
+                ? stage.profile().seconds() * 1_000_000_000L * 2 / 5 : Long.MAX_VALUE;
     }
 
     /// Ends its clients in the middle of what they do, deletes it, if it is there, and makes it anew.
@@ -90,6 +102,19 @@ final class Tended {
     /// Sends nothing new from now on.
     void quiet() {
         quiet = true;
+    }
+
+    /// Reads all partitions from the beginning once more.
+    void readAgain() {
+        consumer.seekToBeginning(Stage.partitions(NAME, partitions));
+        next.clear();
+    }
+
+    /// How far a request or retention may have raised the start of a partition of one of its lives.
+    long startMax(Uuid topic, int partition) {
+        String name = names.get(topic);
+        terms.look();
+        return name == null ? 0 : remains.startMax(new TopicPartition(name, partition));
     }
 
     /// Looks at how it is kept now.
@@ -138,7 +163,7 @@ final class Tended {
                 return NAME + " has read partition " + i + " only up to " + next.getOrDefault(i, 0L);
             }
         }
-        return "";
+        return isTiered ? last.whatIsMissing(Stage.partitions(NAME, partitions)) : "";
     }
 
     /// Its life now in the metadata; null while it has none.
@@ -155,7 +180,8 @@ final class Tended {
             return;
         }
         if (!producer.knows(NAME) || producer.partitions(NAME) < known()) producer.learn(NAME);
-        else if (!quiet) burst();
+        else if (!quiet && isSending()) burst();
+        else if (quiet && isTiered) last.send(Stage.partitions(NAME, partitions), each -> send(each.partition()));
         read();
         again();
     }
@@ -199,22 +225,31 @@ final class Tended {
         return partitions;
     }
 
+    private boolean isSending() {
+        return !isTiered || stage.universe().nowNanos() < idleFromNanos && chance.below(ONE_IN_SENDS) == 0;
+    }
+
     private void burst() {
-        Profile.Load load = stage.profile().load();
         int partition = chance.below(producer.partitions(NAME));
-        TopicPartition name = name(partition);
-        for (int left = 1 + chance.below(load.burst()); left > 0 && unheard < UNHEARD_MAX; left--) {
-            long record = stage.ledger().sending(name, LIVES_FROM + lives);
-            boolean isAgain = chance.below(ONE_IN_AGAIN) == 0;
-            boolean isTombstone = isAgain && chance.below(ONE_IN_TOMBSTONES) == 0;
-            int key = isAgain ? chance.below(KEYS) : KEYS + (int) record;
-            remains.sending(name, record, key, isTombstone);
-            byte[] value = isTombstone ? null : Tag.of(record, name, load.valueBytes());
-            unheard++;
-            producer.send(new Event(NAME, partition, Event.NOW, ("k" + key).getBytes(StandardCharsets.US_ASCII),
-                    value, isTombstone ? Tag.header(record, name) : List.of()))
-                    .whenComplete((sent, failure) -> heard(record, sent, failure));
+        for (int left = 1 + chance.below(stage.profile().load().burst()); left > 0 && unheard < UNHEARD_MAX; left--) {
+            send(partition);
         }
+    }
+
+    private CompletableFuture<Sent> send(int partition) {
+        TopicPartition name = name(partition);
+        long record = stage.ledger().sending(name, LIVES_FROM + lives);
+        boolean isAgain = chance.below(ONE_IN_AGAIN) == 0;
+        boolean isTombstone = isAgain && chance.below(ONE_IN_TOMBSTONES) == 0;
+        int key = isAgain ? chance.below(KEYS) : KEYS + (int) record;
+        remains.sending(name, record, key, isTombstone);
+        byte[] value = isTombstone ? null : Tag.of(record, name, stage.profile().load().valueBytes());
+        boolean isAhead = isTiered && !quiet && chance.below(ONE_IN_AHEAD) == 0;
+        long timestampMs = isAhead ? world.clock().wallMs() + AHEAD_MS : Event.NOW;
+        unheard++;
+        return producer.send(new Event(NAME, partition, timestampMs, ("k" + key).getBytes(StandardCharsets.US_ASCII),
+                value, isTombstone ? Tag.header(record, name) : List.of()))
+                .whenComplete((sent, failure) -> heard(record, sent, failure));
     }
 
     private void heard(long record, Sent sent, Throwable failure) {
@@ -230,7 +265,7 @@ final class Tended {
     private void read() {
         try {
             for (Received each : consumer.poll(Duration.ZERO)) took(each);
-            if (partitions == 0 || chance.below(ONE_IN_REREADS) > 0) return;
+            if (partitions == 0 || quiet && isTiered || chance.below(ONE_IN_REREADS) > 0) return;
             int partition = chance.below(partitions);
             consumer.seekToBeginning(List.of(new TopicPartition(NAME, partition)));
             next.remove(partition);

@@ -11,7 +11,7 @@ import moldau.wire.message.CreateTopicsRequest;
 /// What a [Steward] changes of a topic: every setting there is. Under none of the values may anything be lost that
 /// [Remains] holds for kept.
 final class TopicTunings {
-    private static final String TIERED = "simulated clusters have no tier";
+    private static final String TIER_STAYS = "the tiered topic is created so, and stays tiered";
     private static final long WEEK_MS = 604_800_000;
     private static final int SEGMENT_BYTES_MIN = 1024;
 
@@ -50,27 +50,34 @@ final class TopicTunings {
                 to("follower.replication.throttled.replicas", "", "*"),
                 never("unclean.leader.election.enable", "whoever sets it gives up what was acknowledged"),
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),
-                never("errors.deadletterqueue.*", "simulated applications are in no share group"),
+                never("errors.deadletterqueue.*", "the topic of dead letters is created so"),
                 never("moldau.schema.required", "a simulated node has no registry"),
-                never("moldau.remote.compact", TIERED),
-                never("remote.copy.lag.*", TIERED),
-                never("remote.storage.enable", TIERED),
-                never("remote.log.copy.disable", TIERED),
-                never("remote.log.delete.on.disable", TIERED),
-                never("local.retention.ms", TIERED),
-                never("local.retention.bytes", TIERED));
+                never("moldau.remote.compact", TIER_STAYS),
+                never("remote.storage.enable", TIER_STAYS),
+                never("remote.log.copy.disable", TIER_STAYS),
+                never("remote.log.delete.on.disable", TIER_STAYS));
+    }
+
+    /// What is changed of a tiered topic as well.
+    static List<Tuning> ofTier() {
+        return List.of(
+                to("local.retention.ms", 1000, 250, -2),
+                to("local.retention.bytes", 1, 2048, -2),
+                to("remote.copy.lag.ms", 0, 250),
+                to("remote.copy.lag.bytes", -1, 1));
     }
 
     /// A new topic with small segments, that is kept in any way.
     static CreateTopicsRequest.Topic wish(String name, Profile profile, Chance chance) {
         Profile.Storage storage = profile.storage();
         var configs = new ArrayList<CreateTopicsRequest.Config>();
-        int segmentBytes = SEGMENT_BYTES_MIN << chance.below(4);
+        int segmentBytes = SEGMENT_BYTES_MIN << chance.below(profile.shape().isEverything() ? 1 : 4);
         configs.add(new CreateTopicsRequest.Config("internal.segment.bytes", "" + segmentBytes));
         configs.add(new CreateTopicsRequest.Config("min.insync.replicas", "" + storage.inSyncMin()));
         configs.add(new CreateTopicsRequest.Config("min.cleanable.dirty.ratio", "0.0"));
         configs.add(new CreateTopicsRequest.Config("cleanup.policy",
                 List.of("delete", "compact", "compact,delete").get(chance.below(3))));
+        if (profile.shape().isEverything()) configs.addAll(RemoteStorage.topicConfigs(chance));
         return CreateTopicsRequest.Topic.DEFAULT.withName(name).withNumPartitions(1 + chance.below(2))
                 .withReplicationFactor((short) storage.replicas()).withConfigs(configs);
     }

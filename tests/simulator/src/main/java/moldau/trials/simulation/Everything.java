@@ -1,0 +1,127 @@
+package moldau.trials.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import moldau.base.Witness;
+import moldau.broker.partition.Partition;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.share.SharePartitionKey;
+import moldau.wire.message.CreateTopicsRequest;
+
+/// What the shape `everything` runs beside the plain topics, the [Tended] one and the [Accounts]: [RemoteStorage], a
+/// [JobQueue], a transactional [Pipeline], quotas, and an operator who moves all partitions. Each feature has tests of
+/// its own; this shape is for the places where two of them meet, or where one meets a crash.
+final class Everything implements Witness {
+    /// No record of the [Accounts] and no marker takes more bytes than this in a log, alone in its batch.
+    private static final int OFFSET_BYTES_MAX = 200;
+    /// Its coordinator deletes from this topic what its snapshots replace.
+    private static final String SHARE_STATE = "__share_group_state";
+
+    private final Stage stage;
+    private final Cluster cluster;
+    private final ReplicaLedger replicas;
+    private final Tended tended;
+    private final RetryingAdmin admin;
+    private final RemoteStorage storage;
+    private final JobQueue queue;
+    private final Pipeline pipeline;
+    private final PartitionOperator operator;
+    private final QuotaOperator quotas;
+
+    Everything(Stage stage, Cluster cluster, ReplicaLedger replicas, Tended tended) {
+        this.stage = stage;
+        this.cluster = cluster;
+        this.replicas = replicas;
+        this.tended = tended;
+        this.admin = new RetryingAdmin(stage, "partition-operator");
+        this.storage = new RemoteStorage(stage, cluster, replicas);
+        this.queue = new JobQueue(stage, cluster, replicas, admin);
+        this.pipeline = new Pipeline(stage);
+        this.operator = new PartitionOperator(stage, cluster, replicas, admin);
+        this.quotas = new QuotaOperator(stage, cluster);
+    }
+
+    /// A topic with small segments that keeps all its records.
+    static CreateTopicsRequest.Topic topic(
+            Stage stage, String name, int partitions, List<CreateTopicsRequest.Config> own) {
+        var configs = new ArrayList<>(own);
+        configs.add(new CreateTopicsRequest.Config("internal.segment.bytes", "1024"));
+        return CreateTopicsRequest.Topic.DEFAULT.withName(name).withNumPartitions(partitions)
+                .withReplicationFactor((short) stage.profile().storage().replicas()).withConfigs(configs);
+    }
+
+    /// The clients that faults may befall.
+    List<Resident> clients() {
+        return Stream.concat(queue.clients().stream(), pipeline.clients().stream()).toList();
+    }
+
+    void start() {
+        admin.start();
+        quotas.start();
+        queue.start();
+        pipeline.start(admin);
+    }
+
+    /// @return false if there is nothing to do it to
+    boolean happen(Fault fault, Aftermath aftermath) {
+        if (fault.kind() == FaultKind.THROTTLE) return quotas.happen(fault, aftermath);
+        if (PartitionOperator.KINDS.contains(fault.kind())) return operator.happen(fault);
+        storage.happen(fault, aftermath);
+        return true;
+    }
+
+    @Override
+    public void saw(String what, Object subject, long a, long b) {
+        if (subject instanceof Partition partition) {
+            stage.starts().look(stage.universe().acting(), partition, this::expiredTo);
+        } else if (what.equals("delivered")) {
+            queue.delivered((SharePartitionKey) subject, a, b);
+        }
+    }
+
+    /// Looks at what changes without a word.
+    void look() {
+        stage.starts().look(this::expiredTo);
+    }
+
+    /// How far retention may have raised the start of a partition.
+    private long expiredTo(Partition partition) {
+        long end = replicas.committedEnd(new LogId(partition.topicId(), partition.name().partition()));
+        return switch (partition.name().topic()) {
+            case Tended.NAME -> tended.startMax(partition.topicId(), partition.name().partition());
+            case Accounts.NAME -> {
+                Terms terms = Terms.of(partition.shard().image(), Accounts.NAME);
+                yield terms.isBounded() ? end - terms.retentionBytes() / OFFSET_BYTES_MAX : 0;
+            }
+            case SHARE_STATE -> end;
+            default -> 0;
+        };
+    }
+
+    /// All faults have ended: the writers send their last records.
+    void quiet() {
+        storage.heal();
+        quotas.heal();
+        queue.quiet();
+    }
+
+    /// Has all that is kept read from its beginning, most of it from remote storage.
+    void readAgain() {
+        queue.readAgain();
+        pipeline.readAgain();
+    }
+
+    /// What keeps these features from being settled; empty if nothing does.
+    String whatIsMissing() {
+        String missing = queue.whatIsMissing();
+        if (missing.isEmpty()) missing = pipeline.whatIsMissing();
+        if (!missing.isEmpty()) return missing;
+        ClusterImage image = cluster.image();
+        return image == null ? "nobody leads the quorum" : storage.whatIsMissing(image);
+    }
+
+    void audit() {
+        queue.audit();
+    }
+}

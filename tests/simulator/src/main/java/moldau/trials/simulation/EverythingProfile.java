@@ -1,0 +1,139 @@
+package moldau.trials.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.base.sim.Chance;
+import moldau.base.sim.Weather;
+
+/// What a seed of the shape `everything` draws: its cluster, settings and faults. So much runs at once here that a run
+/// is short, with few records, small segments, quick timeouts and dense faults.
+final class EverythingProfile {
+    /// Controllers, brokers, whether they are combined, and disks. Fewer than three brokers keep one replica.
+    private static final List<Profile.Shape> CLUSTERS = List.of(
+            cluster(1, 1, true, 1), cluster(1, 1, true, 2), cluster(1, 2, true, 1), cluster(1, 2, true, 2),
+            cluster(1, 3, true, 1), cluster(1, 4, true, 1), cluster(3, 4, true, 1), cluster(1, 4, false, 2));
+    private static final long MICROSECOND = 1000;
+    private static final long SECOND = 1_000_000_000L;
+    /// The cluster and its topics come up before the first fault.
+    private static final long CALM_NANOS = 2 * SECOND;
+    /// A job or a segment that waits for a time waits longer by as much as a clock was set back.
+    private static final int CLOCK_JUMP_MS_MAX = 2000;
+    private static final int WEEK_MS = 604_800_000;
+    private static final int OPERATIONS_FROM = 1_300_000;
+    private static final int SERVICE_FAULTS_FROM = 1_400_000;
+
+    private static final String SETTINGS = """
+            remote.log.storage.system.enable=true
+            rsm.config.storage.s3.bucket.name=simulated
+            rsm.config.storage.s3.region=nowhere
+            rsm.config.chunk.size=1024
+            rlmm.config.remote.log.metadata.topic.num.partitions=1
+            remote.log.manager.task.interval.ms=300
+            remote.log.manager.task.retry.backoff.ms=100
+            remote.log.manager.task.retry.backoff.max.ms=1000
+            offsets.topic.num.partitions=1
+            transaction.state.log.num.partitions=1
+            transaction.abort.timed.out.transaction.cleanup.interval.ms=500
+            share.coordinator.state.topic.num.partitions=1
+            share.coordinator.snapshot.update.records.per.snapshot=10
+            share.coordinator.state.topic.prune.interval.ms=3000
+            group.min.session.timeout.ms=1000
+            group.consumer.min.session.timeout.ms=2000
+            group.consumer.session.timeout.ms=2000
+            group.consumer.min.heartbeat.interval.ms=400
+            group.consumer.heartbeat.interval.ms=400
+            group.consumer.assignment.interval.ms=0
+            group.share.min.session.timeout.ms=2000
+            group.share.session.timeout.ms=2000
+            group.share.min.heartbeat.interval.ms=400
+            group.share.heartbeat.interval.ms=400
+            group.share.assignment.interval.ms=0
+            group.share.initialize.retry.interval.ms=1000
+            group.share.min.record.lock.duration.ms=1000
+            replica.fetch.backoff.ms=200
+            quota.window.num=2
+            """;
+
+    private EverythingProfile() {}
+
+    private static Profile.Shape cluster(int controllers, int brokers, boolean combined, int disks) {
+        return new Profile.Shape(controllers, brokers, combined, disks, true, true, true);
+    }
+
+    static Profile.Shape shape(long seed) {
+        return CLUSTERS.get(new Chance(seed, "everything", 0).below(CLUSTERS.size()));
+    }
+
+    static Profile drawn(long seed, Profile.Shape shape) {
+        var chance = new Chance(seed, "everything", 1);
+        int replicas = shape.brokers() < 3 ? 1 : 3;
+        var storage = new Profile.Storage(
+                1, 2, replicas, Math.max(1, replicas - 1), replicas == 1 || chance.below(2) == 0, 4096, WEEK_MS);
+        int requestTimeoutMs = 1000 << chance.below(2);
+        var load = new Profile.Load(1, 0, 2, 200 << chance.below(2), 3 + chance.below(4), 32 << chance.below(2),
+                requestTimeoutMs, requestTimeoutMs * (2 + chance.below(4)));
+        var troubles = new Profile.Troubles(
+                some(Stream.of(FaultKind.values()).filter(each -> !each.isDrawnApart()).toList(), chance),
+                400 << chance.below(3), 150 << chance.below(4), 3000 * chance.below(2),
+                shape.isChanging() ? some(List.of(FaultKind.LOSE_DISK, FaultKind.OLD_DISK), chance) : List.of(), 4000);
+        var weather = new Weather(MICROSECOND << chance.below(9), 10 * MICROSECOND << chance.below(10),
+                20 * MICROSECOND << chance.below(8), 1L << 26, 1 << 16, 0, 2 * SECOND,
+                500 * chance.below(2), 500 * chance.below(2));
+        return new Profile(shape, storage, load, troubles, weather, 8 + chance.below(5));
+    }
+
+    /// Leaves out a quarter of the kinds, because rates that are always the same hide bugs.
+    private static List<FaultKind> some(List<FaultKind> all, Chance chance) {
+        var kinds = new ArrayList<FaultKind>();
+        for (FaultKind each : all) if (chance.below(4) > 0) kinds.add(each);
+        return kinds;
+    }
+
+    static Tempo tempo(long seed) {
+        var chance = new Chance(seed, "everything", 2);
+        int lagMs = 1000 << chance.below(2);
+        int sessionMs = 1000 << chance.below(2);
+        return new Tempo(lagMs, 1000, 500, 1000, sessionMs, 4096 * chance.below(2), 2000);
+    }
+
+    /// The faults of a seed, in any order.
+    static List<Fault> faults(long seed, Profile profile) {
+        var chance = new Chance(seed, "everything", 3);
+        Profile.Troubles troubles = profile.troubles();
+        long nanos = profile.seconds() * SECOND - CALM_NANOS;
+        List<Fault> faults = Fault.drawn(seed, troubles, nanos);
+        faults.addAll(Fault.ambushes(seed, troubles, nanos));
+        faults.addAll(Fault.changes(seed, troubles, nanos));
+        faults.addAll(Fault.sicknesses(seed, troubles, nanos));
+        faults.addAll(Fault.strains(seed, troubles, nanos));
+        faults.addAll(Fault.tendings(seed, profile, nanos));
+        faults.addAll(Fault.drawn(seed, "operation", OPERATIONS_FROM, some(PartitionOperator.KINDS, chance),
+                300 << chance.below(3), troubles, nanos));
+        faults.addAll(Fault.drawn(seed, "service", SERVICE_FAULTS_FROM, some(FaultKind.OF_SERVICES, chance),
+                800 << chance.below(2), troubles, nanos));
+        faults.replaceAll(each -> new Fault(each.number(), each.kind(), CALM_NANOS + each.atNanos(), each.lastsNanos(),
+                each.victim(), each.kind() == FaultKind.JUMP_CLOCK ? each.other() % CLOCK_JUMP_MS_MAX : each.other()));
+        return faults;
+    }
+
+    /// Whether a fault is for [Everything] to carry out.
+    static boolean isOwn(Fault fault) {
+        return fault.number() >= OPERATIONS_FROM;
+    }
+
+    /// Adds what nodes need for all features.
+    static void settings(long seed, Profile.Storage storage, Map<String, String> into) {
+        SETTINGS.lines().map(line -> line.split("=")).forEach(pair -> into.put(pair[0], pair[1]));
+        into.put("share.coordinator.state.topic.replication.factor", "" + storage.replicas());
+        into.put("share.coordinator.state.topic.min.isr", "" + storage.inSyncMin());
+        into.put("follower.fetch.last.tiered.offset.enable", "" + (new Chance(seed, "everything", 4).below(2) == 0));
+    }
+
+    /// The settings of a consumer for one of the two group protocols. A group may have members of both.
+    static Map<String, String> groupProtocol(Chance chance) {
+        return chance.below(2) == 0 ? Map.of("group.protocol", "consumer")
+                : Map.of("session.timeout.ms", "2000", "heartbeat.interval.ms", "400");
+    }
+}

@@ -1,0 +1,78 @@
+package moldau.trials.simulation;
+
+import java.util.List;
+import java.util.function.Predicate;
+import moldau.base.Endpoint;
+import moldau.base.Task;
+import moldau.base.sim.Chance;
+import moldau.base.sim.SimHost;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// An admin client that speaks the protocol itself and never crashes.
+final class RetryingAdmin {
+    private static final long AGAIN_NANOS = 100_000_000L;
+
+    private final Stage stage;
+    private final SimHost host;
+    private final Chance chance;
+    private Links links;
+
+    RetryingAdmin(Stage stage, String name) {
+        this.stage = stage;
+        this.host = stage.universe().host(name);
+        this.chance = new Chance(stage.plan().seed(), name, 0);
+    }
+
+    void start() {
+        links = stage.links(host.boot(1));
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /// Asks any broker once. The request may be refused, lost, or done.
+    void ask(Request request) {
+        ask(anyBroker(), request);
+    }
+
+    void ask(Endpoint at, Request request) {
+        stage.says(host + " asks " + at + ": " + request);
+        links.ask(at, request)
+                .whenComplete((answer, failure) -> stage.says(host + " heard " + (failure == null ? answer : failure)));
+    }
+
+    /// Asks one broker after the other until an answer is good, and then runs `next`.
+    <A extends Response> void insist(Request request, Class<A> type, Predicate<A> isGood, Runnable next) {
+        // A future would keep to itself what a bug throws, so the answer is looked at outside of it.
+        links.ask(anyBroker(), request).whenComplete((answer, failure) -> stage.universe().after(0, () -> {
+            stage.says(host + " heard " + (failure == null ? answer : failure));
+            if (failure == null && isGood.test(type.cast(answer))) next.run();
+            else later(() -> insist(request, type, isGood, next));
+        }));
+    }
+
+    /// Creates a topic, and runs `next` when it exists.
+    void create(CreateTopicsRequest.Topic topic, Runnable next) {
+        var request = CreateTopicsRequest.DEFAULT.withTopics(List.of(topic))
+                .withTimeoutMs(stage.profile().load().requestTimeoutMs());
+        insist(request, CreateTopicsResponse.class, answer -> {
+            short error = answer.topics().getFirst().errorCode();
+            return error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS;
+        }, next);
+    }
+
+    /// Runs `task` after the pause between two attempts.
+    void later(Task task) {
+        stage.universe().after(AGAIN_NANOS, task);
+    }
+
+    private Endpoint anyBroker() {
+        return links.bootstrap().get(chance.below(links.bootstrap().size()));
+    }
+}

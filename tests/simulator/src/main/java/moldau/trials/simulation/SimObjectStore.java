@@ -1,0 +1,129 @@
+package moldau.trials.simulation;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import moldau.base.sim.Chance;
+import moldau.base.sim.RemoteService;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.StoreFault;
+
+/// An object store as one broker reaches it. All brokers share the objects, and each has troubles of its own: calls
+/// are slow, stall, fail, or take effect and lose their answer.
+final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteService {
+    private static final int FLAKY_ONE_IN = 4;
+
+    /// Which calls fail.
+    enum Outage {
+        NONE, ALL, WRITES, READS, DELETES,
+        /// Some calls of every kind fail, before or after they took effect.
+        FLAKY
+    }
+
+    private final Map<String, byte[]> objects;
+    private final Reached reached;
+    private final Chance chance;
+    private final long typicalNanos;
+    private Outage outage = Outage.NONE;
+    private long stalledUntilNanos;
+    private int timesSlower = 1;
+
+    /// @param objects by key, sorted
+    SimObjectStore(Map<String, byte[]> objects, Reached reached, Chance chance, long typicalNanos) {
+        this.objects = objects;
+        this.reached = reached;
+        this.chance = chance;
+        this.typicalNanos = typicalNanos;
+    }
+
+    void fail(Outage calls) {
+        outage = calls;
+    }
+
+    void stallUntil(long nanos) {
+        stalledUntilNanos = Math.max(stalledUntilNanos, nanos);
+    }
+
+    void slowDown(int times) {
+        timesSlower = times;
+    }
+
+    @Override
+    public long stalledUntilNanos() {
+        return stalledUntilNanos;
+    }
+
+    @Override
+    public long delayNanos() {
+        return typicalNanos * timesSlower;
+    }
+
+    @Override
+    public ObjectStore open(Bucket bucket) {
+        return this;
+    }
+
+    @Override
+    public Upload upload(String key) {
+        mayFail(Outage.WRITES);
+        return new Upload() {
+            private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+
+            @Override
+            public void write(ByteBuffer bytes) {
+                var piece = new byte[bytes.remaining()];
+                bytes.get(piece);
+                content.writeBytes(piece);
+            }
+
+            @Override
+            public void finish() {
+                objects.put(key, content.toByteArray());
+                reached.saw("an object was uploaded");
+                mayFail(Outage.WRITES);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public ByteBuffer read(String key, long position, int bytes) {
+        mayFail(Outage.READS);
+        byte[] object = objects.get(key);
+        if (object == null) throw new StoreFault("there is no object " + key, null);
+        reached.saw("an object was read");
+        int from = (int) Math.min(position, object.length);
+        return ByteBuffer.wrap(Arrays.copyOfRange(object, from, from + Math.min(bytes, object.length - from)));
+    }
+
+    @Override
+    public void delete(String key) {
+        mayFail(Outage.DELETES);
+        if (objects.remove(key) != null) reached.saw("an object was deleted");
+        mayFail(Outage.DELETES);
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        mayFail(Outage.READS);
+        return objects.keySet().stream()
+                .filter(key -> key.startsWith(folder) && key.indexOf('/', folder.length()) < 0).toList();
+    }
+
+    private void mayFail(Outage kind) {
+        boolean fails = outage == Outage.FLAKY ? chance.below(FLAKY_ONE_IN) == 0
+                : outage == Outage.ALL || outage == kind;
+        if (!fails) return;
+        reached.saw("a call to the object store failed");
+        throw new StoreFault("the simulated object store does not answer", null);
+    }
+
+    @Override
+    public String toString() {
+        return "the simulated object store";
+    }
+}
