@@ -61,6 +61,10 @@ public interface World {
 
     Witness witness();
 
+    default MemoryBudget memory() {
+        return MemoryBudget.DEFAULT;
+    }
+
     /// How many files and connections this process may have open.
     default OpenFiles openFiles() {
         return new OpenFiles(Integer.MAX_VALUE);

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import moldau.base.os.JvmMemory;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
@@ -94,7 +95,7 @@ public final class Server implements AutoCloseable {
     }
 
     private static OsWorld.Options options(NodeSettings settings) {
-        OsWorld.Options options = OsWorld.Options.standard()
+        OsWorld.Options options = OsWorld.Options.standard().withMemory(JvmMemory.budget())
                 .withWorkers(settings.settings().get(BrokerSettings.NUM_IO_THREADS));
         var loops = settings.settings().find(BrokerSettings.MOLDAU_LOOPS);
         return loops.isPresent() ? options.withLoops(loops.get()) : options;

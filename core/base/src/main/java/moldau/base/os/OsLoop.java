@@ -75,7 +75,7 @@ final class OsLoop implements Loop {
         this.clock = clock;
         this.bugs = options.bugs();
         this.mailbox = new Mailbox(options.mailboxTasksMax());
-        this.buffers = new Buffers(this, budget, options.keptBytesMax());
+        this.buffers = new Buffers(this, budget, options.memory().freeBufferBytes() / options.loops());
         try {
             this.selector = Selector.open();
         } catch (IOException e) {

@@ -16,7 +16,7 @@ final class OsLoops implements Loops {
     OsLoops(OsWorld.Options options, Clock clock) {
         this.options = options;
         this.clock = clock;
-        this.budget = new Buffers.Budget(options.bufferBytesMax());
+        this.budget = new Buffers.Budget(options.memory().connectionBytes());
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
             data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, clock, budget);

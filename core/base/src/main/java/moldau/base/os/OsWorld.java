@@ -13,6 +13,7 @@ import moldau.base.Disk;
 import moldau.base.Kerberos;
 import moldau.base.LogDir;
 import moldau.base.Loops;
+import moldau.base.MemoryBudget;
 import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Random;
@@ -26,6 +27,7 @@ import moldau.base.World;
 public class OsWorld implements World, AutoCloseable {
     private final Clock clock;
     private final String name;
+    private final MemoryBudget memory;
     private final OsWork work;
     private final List<OsWork> apart = new CopyOnWriteArrayList<>();
     private final OsLoops loops;
@@ -37,14 +39,10 @@ public class OsWorld implements World, AutoCloseable {
     /// @param loops for connections and partitions, `> 0`
     /// @param workers threads that may block; 8 answered cold reads as well as more did
     /// @param mailboxTasksMax posts that may wait per loop before `post` refuses
-    /// @param bufferBytesMax pooled buffers out at once, all loops together
-    /// @param keptBytesMax free buffers each loop keeps
     /// @param bugs hears of what nobody should catch
     /// @param isDaemon whether the process may end while the loops run
     public record Options(String name, int loops, int workers, int mailboxTasksMax,
-            long bufferBytesMax, long keptBytesMax, Bugs bugs, boolean isDaemon) {
-        private static final long MIB = 1024 * 1024;
-
+            MemoryBudget memory, Bugs bugs, boolean isDaemon) {
         public Options {
             assert loops > 0 : loops;
             assert workers > 0 : workers;
@@ -65,27 +63,27 @@ public class OsWorld implements World, AutoCloseable {
         private static Options ofMachine(Bugs bugs, boolean isDaemon) {
             int cores = Runtime.getRuntime().availableProcessors();
             int loops = Math.max(1, Math.min(cores / 2, 8));
-            return new Options("moldau", loops, 8, 16 * 1024, 256 * MIB, 32 * MIB, bugs, isDaemon);
+            return new Options("moldau", loops, 8, 16 * 1024, MemoryBudget.DEFAULT, bugs, isDaemon);
         }
 
         public Options withName(String name) {
-            return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs, isDaemon);
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }
 
         public Options withLoops(int loops) {
-            return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs, isDaemon);
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }
 
         public Options withWorkers(int workers) {
-            return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs, isDaemon);
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
+        }
+
+        public Options withMemory(MemoryBudget memory) {
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }
 
         public Options withBugs(Bugs bugs) {
-            return new Options(name, loops, workers, mailboxTasksMax, bufferBytesMax, keptBytesMax,
-                    bugs, isDaemon);
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }
     }
 
@@ -97,6 +95,7 @@ public class OsWorld implements World, AutoCloseable {
     protected OsWorld(Options options, Clock clock) {
         this.clock = clock;
         this.name = options.name();
+        this.memory = options.memory();
         this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
         this.network = new OsNetwork(work);
@@ -167,6 +166,11 @@ public class OsWorld implements World, AutoCloseable {
     @Override
     public Witness witness() {
         return Witness.NONE;
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return memory;
     }
 
     @Override

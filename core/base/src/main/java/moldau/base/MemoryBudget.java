@@ -1,0 +1,51 @@
+package moldau.base;
+
+/// How a node divides the memory that its JVM may use. Every share is for the whole node, however many event loops
+/// it has.
+///
+/// ```
+///   direct memory   1/2 connections   3/16 replication   1/16 free buffers   1/4 for files, and the JDK's own
+///   heap            1/4 remote storage   1/4 compaction   1/4 queues         1/4 for metadata, groups, garbage
+/// ```
+///
+/// @param heapBytes the JVM's limit for its heap
+/// @param directBytes the JVM's limit for direct buffers
+public record MemoryBudget(long heapBytes, long directBytes) {
+    /// For a world that does not know the limits of its JVM, or shares them with somebody else's program.
+    public static final MemoryBudget DEFAULT = new MemoryBudget(512L << 20, 512L << 20);
+
+    public MemoryBudget {
+        assert heapBytes > 0 : heapBytes;
+        assert directBytes > 0 : directBytes;
+    }
+
+    /// Requests that are being read, and responses that wait to be sent.
+    public long connectionBytes() {
+        return directBytes / 2;
+    }
+
+    /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
+    public long replicationBytes() {
+        return directBytes / 16 * 3;
+    }
+
+    /// Buffers that are kept for their next use.
+    public long freeBufferBytes() {
+        return directBytes / 16;
+    }
+
+    /// The cache of what was read from remote storage.
+    public long remoteStorageBytes() {
+        return heapBytes / 4;
+    }
+
+    /// The key tables of all compactions that run at once.
+    public long compactionBytes() {
+        return heapBytes / 4;
+    }
+
+    /// What share groups remember of jobs that wait.
+    public long queueBytes() {
+        return heapBytes / 4;
+    }
+}
