@@ -24,7 +24,7 @@ public final class StreamsSettings {
 
     public static final Setting<Long> ACCEPTABLE_RECOVERY_LAG =
             TABLE.add(ofLong(StreamsConfig.ACCEPTABLE_RECOVERY_LAG_CONFIG, 10_000).atLeast(0)
-                    .note("How many records a copy may lag behind and still take over at once."));
+                    .note("Records that a standby replica may lag behind and still take over a task at once."));
     public static final Setting<Boolean> ALLOW_OS_GROUP_WRITE_ACCESS =
             TABLE.add(ofBoolean(StreamsConfig.ALLOW_OS_GROUP_WRITE_ACCESS_CONFIG, false).low()
                     .note("Whether the group may write to the state directory."));
@@ -61,7 +61,7 @@ public final class StreamsSettings {
                     .note("Connections that were idle for so long are closed."));
     public static final Setting<String> DEFAULT_CLIENT_SUPPLIER =
             TABLE.add(ofClass(StreamsConfig.DEFAULT_CLIENT_SUPPLIER_CONFIG).low()
-                    .note("Makes the clients."));
+                    .note("Class that creates the producers and consumers."));
     public static final Setting<String> DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER =
             TABLE.add(ofClass(StreamsConfig.DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG,
                     LogAndFailExceptionHandler.class.getName())
@@ -95,14 +95,14 @@ public final class StreamsSettings {
     public static final Setting<String> DEFAULT_TIMESTAMP_EXTRACTOR =
             TABLE.add(ofClass(StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG,
                     FailOnInvalidTimestamp.class.getName())
-                    .note("Says what time it was when an event happened."));
+                    .note("Class that extracts the timestamp of each record."));
     public static final Setting<String> DEFAULT_VALUE_SERDE =
             TABLE.add(ofClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG)
                     .note("Serde of values for nodes and stores without one."));
     public static final Setting<String> DESERIALIZATION_EXCEPTION_HANDLER =
             TABLE.add(ofClass(StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG,
                     LogAndFailExceptionHandler.class.getName())
-                    .note("Asked when a record cannot be read."));
+                    .note("Class that decides what happens when a record cannot be deserialized."));
     public static final Setting<String> DSL_STORE_FORMAT =
             TABLE.add(ofString(StreamsConfig.DSL_STORE_FORMAT_CONFIG, "DEFAULT")
                     .oneOfIgnoringCase("HEADERS", "DEFAULT").low()
@@ -111,7 +111,7 @@ public final class StreamsSettings {
             TABLE.add(ofClass(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
                     BuiltInDslStoreSuppliers.RocksDBDslStoreSuppliers.class.getName())
                     .low()
-                    .note("Makes the stores of the DSL."));
+                    .note("Class that creates the state stores of the DSL."));
     public static final Setting<Boolean> ENABLE_METRICS_PUSH =
             TABLE.add(ofBoolean(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, true).low()
                     .note("Whether brokers may ask for metrics."));
@@ -126,7 +126,7 @@ public final class StreamsSettings {
                     .note("Where the default handlers write records that failed."));
     public static final Setting<String> GROUP_PROTOCOL =
             TABLE.add(ofString(StreamsConfig.GROUP_PROTOCOL_CONFIG, "classic").oneOfIgnoringCase("STREAMS", "CLASSIC")
-                    .note("`streams`: brokers share tasks out; `classic`: members do."));
+                    .note("`streams`: brokers assign tasks; `classic`: members do."));
     public static final Setting<Long> LOG_SUMMARY_INTERVAL_MS =
             TABLE.add(ofLong(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, 120_000).low()
                     .note("How often a thread logs what it has done; negative: never."));
@@ -136,15 +136,13 @@ public final class StreamsSettings {
                             + "order of time."));
     public static final Setting<Integer> MAX_WARMUP_REPLICAS =
             TABLE.add(ofInt(StreamsConfig.MAX_WARMUP_REPLICAS_CONFIG, 2).atLeast(1)
-                    .note("How many extra copies may warm up at a time, before tasks move to "
-                            + "them."));
+                    .note("How many extra replicas may warm up at a time, before tasks move to them."));
     public static final Setting<Boolean> METADATA_CLUSTER_CHECK_ENABLE =
             TABLE.add(ofBoolean("metadata.cluster.check.enable", true).low()
-                    .note("Whether brokers are told the cluster that is expected, and refuse "
-                            + "others."));
+                    .note("Whether the client verifies that it has reached the intended cluster and broker."));
     public static final Setting<Long> METADATA_MAX_AGE_MS =
             TABLE.add(ofLong(StreamsConfig.METADATA_MAX_AGE_CONFIG, 300_000).atLeast(0).low()
-                    .note("How old metadata may get before it is fetched anew."));
+                    .note("How old metadata may get before it is fetched again."));
     public static final Setting<Long> METADATA_RECOVERY_REBOOTSTRAP_TRIGGER_MS =
             TABLE.add(ofLong("metadata.recovery.rebootstrap.trigger.ms", 300_000).atLeast(0).low()
                     .note("How long no broker may be known before the first ones are asked "
@@ -152,10 +150,10 @@ public final class StreamsSettings {
     public static final Setting<String> METADATA_RECOVERY_STRATEGY =
             TABLE.add(ofString("metadata.recovery.strategy", "rebootstrap")
                     .oneOfIgnoringCase("REBOOTSTRAP", "NONE").low()
-                    .note("`rebootstrap`: begin anew when no known broker answers."));
+                    .note("`rebootstrap`: start over from the bootstrap servers when no known broker answers."));
     public static final Setting<List<String>> METRIC_REPORTERS =
             TABLE.add(ofList(StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG).low()
-                    .note("Classes that are told all metrics."));
+                    .note("Classes that receive all metrics."));
     public static final Setting<Integer> METRICS_NUM_SAMPLES =
             TABLE.add(ofInt(StreamsConfig.METRICS_NUM_SAMPLES_CONFIG, 2).atLeast(1).low()
                     .note("How many samples a metric keeps."));
@@ -169,79 +167,82 @@ public final class StreamsSettings {
     /// Ours: Kafka gives each store memory of its own.
     public static final Setting<Long> MOLDAU_STATE_MEMORY_MAX_BYTES =
             TABLE.add(ofLong("moldau.state.memory.max.bytes", -1).atLeast(-1)
-                    .note("Memory for RocksDB, caches and buffers of this process together; -1: no bound, "
-                            + "each store on disk takes up to 100 MB."));
+                    .note("Memory for RocksDB, caches and buffers of the whole process; with -1 there is no limit, "
+                            + "and each persistent store takes up to 100 MB."));
     public static final Setting<String> MOLDAU_GENERATED_NAMES =
             TABLE.add(ofString("moldau.generated.names").oneOf("kafka", "first-release").low()
-                    .note("`first-release`: stores and topics keep the names that Moldau's first release generated; "
-                            + "`kafka`: state under those is left behind without asking."));
+                    .note("`first-release` keeps the store and topic names that Moldau 0.2.0 generated; `kafka` "
+                            + "abandons state under those names."));
     public static final Setting<Long> MOLDAU_HANDOVER_TIMEOUT_MS =
             TABLE.add(ofLong("moldau.handover.timeout.ms", 20_000).atLeast(0).low()
-                    .note("How long an instance that is closed works on while others take over its tasks; 0: it "
-                            + "does not."));
+                    .note("How long a closing instance keeps processing while others take over its tasks; 0 turns "
+                            + "the handover off."));
     public static final Setting<String> MOLDAU_QUERY_HOST =
             TABLE.add(ofString("moldau.query.host", "127.0.0.1").low()
-                    .note("The address on which stores are shown over HTTP. Whoever reaches it can "
-                            + "read them all."));
+                    .note("The address of the HTTP endpoint for interactive queries. Anyone who reaches it can read "
+                            + "all stores."));
     public static final Setting<Integer> MOLDAU_QUERY_PORT =
             TABLE.add(ofInt("moldau.query.port", -1).atLeast(-1).low()
-                    .note("The port on which stores are shown over HTTP; 0: any; -1: they are not."));
+                    .note("The port of the HTTP endpoint for interactive queries; 0 takes any free port, and -1 "
+                            + "turns it off."));
     public static final Setting<Long> MOLDAU_SNAPSHOT_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.snapshot.bytes.per.second", 256L << 20).atLeast(-1).low()
-                    .note("What an instance sends of snapshots, to all others together; -1: no limit."));
+                    .note("Bytes of snapshots per second that an instance sends to all others together; -1 means no "
+                            + "limit."));
     public static final Setting<String> MOLDAU_SNAPSHOT_DIR =
             TABLE.add(ofString("moldau.snapshot.dir", "").low()
-                    .note("A folder that all instances reach, for snapshots that outlive them; empty: none."));
+                    .note("A directory that all instances share, for snapshots of their stores; empty means none."));
     public static final Setting<String> MOLDAU_SNAPSHOT_HOST =
             TABLE.add(ofString("moldau.snapshot.host", "").low()
-                    .note("The address at which other instances get snapshots; empty: all of this machine."));
+                    .note("The address at which other instances fetch snapshots; empty means all addresses of this "
+                            + "machine."));
     public static final Setting<Long> MOLDAU_SNAPSHOT_INTERVAL_MS =
             TABLE.add(ofLong("moldau.snapshot.interval.ms", 600_000).atLeast(100).low()
                     .note("How often a running task puts a snapshot into moldau.snapshot.dir."));
     public static final Setting<Integer> MOLDAU_SNAPSHOT_PORT =
             TABLE.add(ofInt("moldau.snapshot.port", -1).between(-1, 65_535)
-                    .note("The port at which other instances get snapshots of stores; 0: any; -1: this instance "
-                            + "neither gives any to others nor takes theirs."));
+                    .note("The port at which other instances fetch snapshots of stores; 0 takes any free port, and "
+                            + "with -1 this instance neither sends nor fetches any."));
     public static final Setting<Integer> NUM_STANDBY_REPLICAS =
             TABLE.add(ofInt(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 0).high()
-                    .note("How many copies of each store other instances keep."));
+                    .note("Standby replicas of each store, kept by other instances."));
     public static final Setting<Integer> NUM_STREAM_THREADS =
             TABLE.add(ofInt(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1)
-                    .note("How many threads work."));
+                    .note("Threads that process tasks."));
     public static final Setting<Long> POLL_MS =
             TABLE.add(ofLong(StreamsConfig.POLL_MS_CONFIG, 100).low()
                     .note("How long a thread waits for records."));
     public static final Setting<Long> PROBING_REBALANCE_INTERVAL_MS =
             TABLE.add(ofLong(StreamsConfig.PROBING_REBALANCE_INTERVAL_MS_CONFIG, 600_000).atLeast(60_000).low()
-                    .note("How often tasks are shared out anew while copies warm up."));
+                    .note("How often the group rebalances while replicas warm up."));
     public static final Setting<String> PROCESSING_EXCEPTION_HANDLER =
             TABLE.add(ofClass(StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG,
                     LogAndFailProcessingExceptionHandler.class.getName())
-                    .note("Asked when a processor throws."));
+                    .note("Class that decides what happens when a processor throws."));
     public static final Setting<Boolean> PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED =
             TABLE.add(ofBoolean(StreamsConfig.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG, false).high()
-                    .note("Whether it is asked for global stores, too."));
+                    .note("Whether the processing exception handler also covers global stores."));
     public static final Setting<String> PROCESSING_GUARANTEE =
             TABLE.add(ofString(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "at_least_once")
                     .oneOf("at_least_once", "exactly_once_v2")
                     .note("`exactly_once_v2`: inputs, stores and results are committed as one."));
     public static final Setting<String> PROCESSOR_WRAPPER_CLASS =
             TABLE.add(ofClass(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG).low()
-                    .note("Puts something around each processor."));
+                    .note("Plug-in that wraps each processor."));
     public static final Setting<String> PRODUCTION_EXCEPTION_HANDLER =
             TABLE.add(ofClass(StreamsConfig.PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG,
                     DefaultProductionExceptionHandler.class.getName())
-                    .note("Asked when a result cannot be written."));
+                    .note("Class that decides what happens when a result cannot be written."));
     public static final Setting<Integer> RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST =
             TABLE.add(ofInt(StreamsConfig.RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST_CONFIG).low()
                     .note("What it costs to move a task, against traffic between racks."));
     public static final Setting<String> RACK_AWARE_ASSIGNMENT_STRATEGY =
             TABLE.add(ofString(StreamsConfig.RACK_AWARE_ASSIGNMENT_STRATEGY_CONFIG, "none")
                     .oneOf("none", "min_traffic", "balance_subtopology").low()
-                    .note("How racks count when tasks are shared out."));
+                    .note("How racks influence the assignment of tasks."));
     public static final Setting<List<String>> RACK_AWARE_ASSIGNMENT_TAGS =
             TABLE.add(ofList(StreamsConfig.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG).low()
-                    .note("Tags by which copies of a store are kept apart."));
+                    .note("Client tags over which the standby replicas of a store are spread."));
     public static final Setting<Integer> RACK_AWARE_ASSIGNMENT_TRAFFIC_COST =
             TABLE.add(ofInt(StreamsConfig.RACK_AWARE_ASSIGNMENT_TRAFFIC_COST_CONFIG).low()
                     .note("What traffic between racks costs, against moving a task."));
@@ -268,11 +269,11 @@ public final class StreamsSettings {
                     .note("Wait before a request is repeated."));
     public static final Setting<String> ROCKSDB_CONFIG_SETTER =
             TABLE.add(ofClass(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG).low()
-                    .note("Changes the options of RocksDB."));
+                    .note("Class that changes the options of RocksDB."));
     public static final Setting<String> SECURITY_PROTOCOL =
             TABLE.add(ofString(StreamsConfig.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT")
                     .oneOfIgnoringCase("SASL_SSL", "PLAINTEXT", "SSL", "SASL_PLAINTEXT")
-                    .note("How brokers are spoken to."));
+                    .note("The security protocol of connections to brokers."));
     public static final Setting<Integer> SEND_BUFFER_BYTES =
             TABLE.add(ofInt(StreamsConfig.SEND_BUFFER_CONFIG, 131_072).atLeast(-1).low()
                     .note("Size of the send buffer of sockets; -1: the system decides."));
@@ -295,13 +296,14 @@ public final class StreamsSettings {
                     .note("Memory for changes that wait for a commit; -1: no limit."));
     public static final Setting<String> TASK_ASSIGNOR_CLASS =
             TABLE.add(ofString(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG)
-                    .note("Shares tasks out; null: the highly available way."));
+                    .note("Plug-in that assigns tasks to instances; by default the built-in high-availability "
+                            + "assignor."));
     public static final Setting<Long> TASK_TIMEOUT_MS =
             TABLE.add(ofLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG, 300_000).atLeast(0)
                     .note("How long a task may fail to get an answer before the error counts."));
     public static final Setting<Boolean> TOPOLOGY_DESCRIPTION_PUSH_ENABLED =
             TABLE.add(ofBoolean(StreamsConfig.TOPOLOGY_DESCRIPTION_PUSH_ENABLED_CONFIG, true)
-                    .note("Whether brokers are told the topology."));
+                    .note("Whether the topology is sent to brokers."));
     public static final Setting<String> TOPOLOGY_OPTIMIZATION =
             TABLE.add(ofString(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, "none")
                     .note("`all`, or a list of optimizations of the DSL."));

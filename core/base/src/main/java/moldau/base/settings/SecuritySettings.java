@@ -20,7 +20,7 @@ public final class SecuritySettings {
 
     public static final Setting<String> SASL_CLIENT_CALLBACK_HANDLER_CLASS =
             TABLE.add(ofClass(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
-                    .note("Plug-in that answers a SASL client's questions."));
+                    .note("Plug-in that handles the callbacks of a SASL client."));
     public static final Setting<Secret> SASL_JAAS_CONFIG =
             TABLE.add(ofPassword(SecurityKeys.SASL_JAAS_CONFIG)
                     .note("Credentials for SASL in the form of a JAAS entry; read as text, no "
@@ -42,10 +42,10 @@ public final class SecuritySettings {
                     .note("Share of a ticket's life after which it is renewed."));
     public static final Setting<String> SASL_LOGIN_CALLBACK_HANDLER_CLASS =
             TABLE.add(ofClass(SecurityKeys.SASL_LOGIN_CALLBACK_HANDLER_CLASS)
-                    .note("Plug-in that answers a login's questions."));
+                    .note("Plug-in that handles the callbacks of a SASL login, such as fetching a token."));
     public static final Setting<String> SASL_LOGIN_CLASS =
             TABLE.add(ofClass(SecurityKeys.SASL_LOGIN_CLASS)
-                    .note("Plug-in that logs in."));
+                    .note("Plug-in that performs the SASL login."));
     public static final Setting<Integer> SASL_LOGIN_CONNECT_TIMEOUT_MS =
             TABLE.add(ofInt(SecurityKeys.SASL_LOGIN_CONNECT_TIMEOUT_MS).low()
                     .note("How long to wait for a connection to the identity provider."));
@@ -75,10 +75,10 @@ public final class SecuritySettings {
                     .note("SASL mechanism to authenticate with."));
     public static final Setting<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE =
             TABLE.add(ofBoolean(SecurityKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE, false)
-                    .note("Whether a token counts though nobody says whom it must be for."));
+                    .note("Whether tokens are accepted although no expected audience is set."));
     public static final Setting<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER =
             TABLE.add(ofBoolean(SecurityKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER, false)
-                    .note("Whether a token counts though nobody says who must have issued it."));
+                    .note("Whether tokens are accepted although no expected issuer is set."));
     public static final Setting<String> SASL_OAUTHBEARER_ASSERTION_ALGORITHM =
             TABLE.add(ofString(SecurityKeys.SASL_OAUTHBEARER_ASSERTION_ALGORITHM, "RS256")
                     .oneOfIgnoringCase("ES256", "RS256")
@@ -99,7 +99,7 @@ public final class SecuritySettings {
     public static final Setting<Integer> SASL_OAUTHBEARER_ASSERTION_CLAIM_NBF_SECONDS =
             TABLE.add(ofInt(SecurityKeys.SASL_OAUTHBEARER_ASSERTION_CLAIM_NBF_SECONDS, 60).between(0, 3_600)
                     .low()
-                    .note("Seconds before its making from which on the assertion is valid."));
+                    .note("Seconds before its creation from which the assertion is valid."));
     public static final Setting<String> SASL_OAUTHBEARER_ASSERTION_CLAIM_SUB =
             TABLE.add(ofString(SecurityKeys.SASL_OAUTHBEARER_ASSERTION_CLAIM_SUB)
                     .note("Subject claimed by the assertion."));
@@ -176,7 +176,7 @@ public final class SecuritySettings {
                     .note("TLS versions that may be used."));
     public static final Setting<String> SSL_ENDPOINT_IDENTIFICATION_ALGORITHM =
             TABLE.add(ofString(SecurityKeys.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM, "https").low()
-                    .note("How the server's name is checked; empty means not at all."));
+                    .note("How the server's host name is verified; empty turns the check off."));
     public static final Setting<String> SSL_ENGINE_FACTORY_CLASS =
             TABLE.add(ofClass(SecurityKeys.SSL_ENGINE_FACTORY_CLASS).low()
                     .note("Plug-in that makes TLS engines."));

@@ -40,7 +40,7 @@ public final class ConnectionSettings {
                     .note("Whether the cluster may ask this client for its metrics."));
     public static final Setting<Boolean> METADATA_CLUSTER_CHECK_ENABLE =
             TABLE.add(ofBoolean(ClientKeys.METADATA_CLUSTER_CHECK_ENABLE, true).low()
-                    .note("Whether brokers are asked if they are those that were meant."));
+                    .note("Whether the client verifies that it has reached the intended cluster and broker."));
     public static final Setting<Long> METADATA_MAX_AGE_MS =
             TABLE.add(ofLong(ClientKeys.METADATA_MAX_AGE_MS, 300_000).atLeast(0).low()
                     .note("Metadata is asked for again after this time."));
@@ -88,7 +88,7 @@ public final class ConnectionSettings {
     public static final Setting<String> SECURITY_PROTOCOL =
             TABLE.add(ofString(ClientKeys.SECURITY_PROTOCOL, ClientDefaults.SECURITY_PROTOCOL)
                     .oneOfIgnoringCase("SASL_SSL", "PLAINTEXT", "SSL", "SASL_PLAINTEXT")
-                    .note("How brokers are spoken to."));
+                    .note("The security protocol of connections to brokers."));
     public static final Setting<Integer> SEND_BUFFER_BYTES =
             TABLE.add(ofInt(ClientKeys.SEND_BUFFER_BYTES, 131_072).atLeast(-1)
                     .note("Send buffer of sockets; -1 leaves it to the system."));

@@ -22,7 +22,7 @@ public final class ConsumerSettings {
                     .note("Whether subscribing to a topic may create it."));
     public static final Setting<Integer> AUTO_COMMIT_INTERVAL_MS =
             TABLE.add(ofInt(ClientKeys.AUTO_COMMIT_INTERVAL_MS, 5_000).atLeast(0).low()
-                    .note("How often offsets are committed by themselves."));
+                    .note("How often offsets are committed automatically."));
     public static final Setting<String> AUTO_OFFSET_RESET =
             TABLE.add(ofString(ClientKeys.AUTO_OFFSET_RESET, "latest").limit(StartOffset.LIMIT)
                     .note("Where to begin without a committed offset: `latest`, `earliest`, "
@@ -32,16 +32,16 @@ public final class ConsumerSettings {
                     .note("Whether checksums of batches are verified."));
     public static final Setting<String> CLIENT_RACK =
             TABLE.add(ofString(ClientKeys.CLIENT_RACK, "").low()
-                    .note("Where this client stands, to read from near replicas."));
+                    .note("The rack of this client, for reading from nearby replicas."));
     public static final Setting<Integer> DEFAULT_API_TIMEOUT_MS =
             TABLE.add(ofInt(ClientKeys.DEFAULT_API_TIMEOUT_MS, 60_000).atLeast(0)
                     .note("How long a call may take that names no timeout."));
     public static final Setting<Boolean> ENABLE_AUTO_COMMIT =
             TABLE.add(ofBoolean(ClientKeys.ENABLE_AUTO_COMMIT, true)
-                    .note("Whether offsets are committed by themselves."));
+                    .note("Whether offsets are committed automatically."));
     public static final Setting<Boolean> EXCLUDE_INTERNAL_TOPICS =
             TABLE.add(ofBoolean(ClientKeys.EXCLUDE_INTERNAL_TOPICS, ClientDefaults.EXCLUDE_INTERNAL_TOPICS)
-                    .note("Whether subscribed patterns pass over internal topics."));
+                    .note("Whether subscribed patterns skip internal topics."));
     public static final Setting<Integer> FETCH_MAX_BYTES =
             TABLE.add(ofInt(ClientKeys.FETCH_MAX_BYTES, ClientDefaults.FETCH_MAX_BYTES).atLeast(0)
                     .note("Most bytes asked for in one fetch."));
@@ -53,7 +53,7 @@ public final class ConsumerSettings {
                     .note("Bytes a fetch waits for."));
     public static final Setting<String> GROUP_ID =
             TABLE.add(ofString(ClientKeys.GROUP_ID).high()
-                    .note("With whom it shares partitions and committed offsets."));
+                    .note("The group with which the consumer shares partitions and committed offsets."));
     public static final Setting<String> GROUP_INSTANCE_ID =
             TABLE.add(ofString(ClientKeys.GROUP_INSTANCE_ID).nonEmpty()
                     .note("The name under which a member keeps its place over a restart."));
@@ -78,10 +78,10 @@ public final class ConsumerSettings {
     public static final Setting<String> ISOLATION_LEVEL =
             TABLE.add(ofString(ClientKeys.ISOLATION_LEVEL, ClientDefaults.ISOLATION_LEVEL)
                     .oneOf("read_committed", "read_uncommitted")
-                    .note("Whether records of transactions that go on or were aborted are seen."));
+                    .note("Whether records of open and aborted transactions are returned."));
     public static final Setting<String> KEY_DESERIALIZER =
             TABLE.add(ofClass(ClientKeys.KEY_DESERIALIZER).high()
-                    .note("What turns bytes into keys."));
+                    .note("Class that turns bytes into keys."));
     public static final Setting<Integer> MAX_PARTITION_FETCH_BYTES =
             TABLE.add(ofInt(ClientKeys.MAX_PARTITION_FETCH_BYTES,
                     ClientDefaults.MAX_PARTITION_FETCH_BYTES).atLeast(0).high()
@@ -96,10 +96,10 @@ public final class ConsumerSettings {
             TABLE.add(ofList(ClientKeys.PARTITION_ASSIGNMENT_STRATEGY,
                     "org.apache.kafka.clients.consumer.RangeAssignor",
                     "org.apache.kafka.clients.consumer.CooperativeStickyAssignor")
-                    .note("Ways to share partitions out, the preferred one first."));
+                    .note("Assignors of partitions in a classic group, the preferred one first."));
     public static final Setting<Integer> SESSION_TIMEOUT_MS =
             TABLE.add(ofInt(ClientKeys.SESSION_TIMEOUT_MS, 45_000).high()
-                    .note("A member not heard of for this long is removed."));
+                    .note("A member that sends no heartbeat for this long is removed."));
     public static final Setting<String> SHARE_ACKNOWLEDGEMENT_MODE =
             TABLE.add(ofString(ClientKeys.SHARE_ACKNOWLEDGEMENT_MODE, "implicit")
                     .oneOf("implicit", "explicit")
@@ -110,7 +110,7 @@ public final class ConsumerSettings {
                     .note("Whether a share consumer takes whole batches or a number of records."));
     public static final Setting<String> VALUE_DESERIALIZER =
             TABLE.add(ofClass(ClientKeys.VALUE_DESERIALIZER).high()
-                    .note("What turns bytes into values."));
+                    .note("Class that turns bytes into values."));
 
     static {
         TABLE.override(ConnectionSettings.BOOTSTRAP_SERVERS.required());

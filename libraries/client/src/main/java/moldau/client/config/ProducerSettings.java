@@ -39,17 +39,17 @@ public final class ProducerSettings {
                     .note("The rack this client is in, as brokers name theirs."));
     public static final Setting<Integer> COMPRESSION_GZIP_LEVEL =
             TABLE.add(ofInt(ClientKeys.COMPRESSION_GZIP_LEVEL, -1).limit(new Limit.RangeOr(1, 9, -1))
-                    .note("Effort of gzip; -1 is gzip's own default."));
+                    .note("Compression level of gzip; -1 is gzip's own default."));
     public static final Setting<Integer> COMPRESSION_LZ4_LEVEL =
             TABLE.add(ofInt(ClientKeys.COMPRESSION_LZ4_LEVEL, 9).between(1, 17)
-                    .note("Effort of lz4."));
+                    .note("Compression level of lz4."));
     public static final Setting<String> COMPRESSION_TYPE =
             TABLE.add(ofString(ClientKeys.COMPRESSION_TYPE, "none")
                     .oneOf("none", "gzip", "snappy", "lz4", "zstd").high()
                     .note("How batches are compressed."));
     public static final Setting<Integer> COMPRESSION_ZSTD_LEVEL =
             TABLE.add(ofInt(ClientKeys.COMPRESSION_ZSTD_LEVEL, 3).between(-131_072, 22)
-                    .note("Effort of zstd."));
+                    .note("Compression level of zstd."));
     public static final Setting<Integer> DELIVERY_TIMEOUT_MS =
             TABLE.add(ofInt(ClientKeys.DELIVERY_TIMEOUT_MS, 120_000).atLeast(0)
                     .note("A record not sent within this time has failed."));
@@ -61,7 +61,7 @@ public final class ProducerSettings {
                     .note("Plug-ins that see each record."));
     public static final Setting<String> KEY_SERIALIZER =
             TABLE.add(ofClass(ClientKeys.KEY_SERIALIZER).high()
-                    .note("What turns keys into bytes."));
+                    .note("Class that turns keys into bytes."));
     public static final Setting<Long> LINGER_MS =
             TABLE.add(ofLong(ClientKeys.LINGER_MS, 5).atLeast(0)
                     .note("How long a batch waits for more records."));
@@ -107,7 +107,7 @@ public final class ProducerSettings {
                     .note("The name under which a producer's transactions survive its restart."));
     public static final Setting<String> VALUE_SERIALIZER =
             TABLE.add(ofClass(ClientKeys.VALUE_SERIALIZER).high()
-                    .note("What turns values into bytes."));
+                    .note("Class that turns values into bytes."));
 
     static {
         TABLE.override(ConnectionSettings.BOOTSTRAP_SERVERS.required());

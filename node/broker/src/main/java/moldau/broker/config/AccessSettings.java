@@ -24,16 +24,14 @@ public final class AccessSettings {
 
     public static final Setting<String> AUTHORIZER_CLASS_NAME =
             TABLE.add(ofString("authorizer.class.name", "").low()
-                    .note("Who decides what a principal may do; empty means that everybody may "
-                            + "do everything."));
+                    .note("The authorizer that enforces ACLs; empty turns authorization off."));
     public static final Setting<Integer> CONNECTION_FAILED_AUTHENTICATION_DELAY_MS =
             TABLE.add(ofInt("connection.failed.authentication.delay.ms", 100).atLeast(0).low()
                     .note("How long a connection that failed to authenticate is kept waiting "
                             + "before it is closed."));
     public static final Setting<Long> CONNECTIONS_MAX_REAUTH_MS =
             TABLE.add(ofLong("connections.max.reauth.ms", 0)
-                    .note("Longest life of an authentication before the client must repeat it; "
-                            + "0 means for ever."));
+                    .note("Longest life of an authentication before the client must repeat it; 0 means forever."));
     public static final Setting<Long> DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS =
             TABLE.add(ofLong("delegation.token.expiry.check.interval.ms", 3_600_000).atLeast(1)
                     .low()
@@ -51,7 +49,7 @@ public final class AccessSettings {
             TABLE.add(ofClass("principal.builder.class",
                     "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder")
                     .perBroker()
-                    .note("What makes a principal from an authenticated connection."));
+                    .note("Plug-in that derives the principal from an authenticated connection."));
     public static final Setting<List<String>> SASL_ENABLED_MECHANISMS =
             TABLE.add(ofList("sasl.enabled.mechanisms", "GSSAPI").perBroker()
                     .note("SASL mechanisms that are offered."));
@@ -83,7 +81,8 @@ public final class AccessSettings {
     public static final Setting<String> SSL_CLIENT_AUTH =
             TABLE.add(ofString("ssl.client.auth", "none").oneOf("required", "requested", "none")
                     .perBroker()
-                    .note("Whether clients must, may or need not show a certificate."));
+                    .note("Whether clients must present a certificate (mutual TLS), may present one, or are not "
+                            + "asked."));
     public static final Setting<String> SSL_PRINCIPAL_MAPPING_RULES =
             TABLE.add(ofString("ssl.principal.mapping.rules", "DEFAULT").low()
                     .note("Rules that make short names from certificate subjects."));

@@ -20,11 +20,10 @@ public final class BrokerLogSettings {
     public static final Setting<Integer> COMPRESSION_GZIP_LEVEL =
             TABLE.add(ofInt("compression.gzip.level", -1).limit(new Limit.RangeOr(1, 9, -1))
                     .clusterWide()
-                    .note("Effort of gzip where this broker compresses; -1 is gzip's own "
-                            + "default."));
+                    .note("Compression level of gzip where this broker compresses; -1 is gzip's own default."));
     public static final Setting<Integer> COMPRESSION_LZ4_LEVEL =
             TABLE.add(ofInt("compression.lz4.level", 9).between(1, 17).clusterWide()
-                    .note("Effort of lz4 where this broker compresses."));
+                    .note("Compression level of lz4 where this broker compresses."));
     public static final Setting<String> COMPRESSION_TYPE =
             TABLE.add(ofString("compression.type", "producer")
                     .oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer").high()
@@ -33,7 +32,7 @@ public final class BrokerLogSettings {
                             + "producer chose."));
     public static final Setting<Integer> COMPRESSION_ZSTD_LEVEL =
             TABLE.add(ofInt("compression.zstd.level", 3).between(-131_072, 22).clusterWide()
-                    .note("Effort of zstd where this broker compresses."));
+                    .note("Compression level of zstd where this broker compresses."));
     public static final Setting<Long> LOG_CLEANER_BACKOFF_MS =
             TABLE.add(ofLong("log.cleaner.backoff.ms", 15_000).atLeast(0).clusterWide()
                     .note("How long an idle cleaner sleeps."));
@@ -63,7 +62,7 @@ public final class BrokerLogSettings {
     public static final Setting<Double> LOG_CLEANER_MIN_CLEANABLE_RATIO =
             TABLE.add(ofDouble("log.cleaner.min.cleanable.ratio", 0.5).between(0.0, 1.0)
                     .clusterWide()
-                    .note("Share of not yet compacted bytes from which on a log is compacted."));
+                    .note("Share of not yet compacted bytes at which a log is compacted."));
     public static final Setting<Long> LOG_CLEANER_MIN_COMPACTION_LAG_MS =
             TABLE.add(ofLong("log.cleaner.min.compaction.lag.ms", 0).atLeast(0).clusterWide()
                     .note("A record stays as it is for at least this time."));
@@ -77,17 +76,16 @@ public final class BrokerLogSettings {
     public static final Setting<Long> LOG_FLUSH_INTERVAL_MESSAGES =
             TABLE.add(ofLong("log.flush.interval.messages", Long.MAX_VALUE).atLeast(1).high()
                     .clusterWide()
-                    .note("Records after which a log is forced to disk."));
+                    .note("Records after which a log is flushed to disk."));
     public static final Setting<Long> LOG_FLUSH_INTERVAL_MS =
             TABLE.add(ofLong("log.flush.interval.ms").high().clusterWide()
-                    .note("Time after which a log is forced to disk; by default "
-                            + "`log.flush.scheduler.interval.ms`."));
+                    .note("Time after which a log is flushed to disk; by default `log.flush.scheduler.interval.ms`."));
     public static final Setting<Integer> LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS =
             TABLE.add(ofInt("log.flush.offset.checkpoint.interval.ms", 60_000).atLeast(0).high()
                     .note("How often recovery points are written."));
     public static final Setting<Long> LOG_FLUSH_SCHEDULER_INTERVAL_MS =
             TABLE.add(ofLong("log.flush.scheduler.interval.ms", Long.MAX_VALUE).high()
-                    .note("How often logs are examined for what has to be forced to disk."));
+                    .note("How often logs are examined for what has to be flushed to disk."));
     public static final Setting<Integer> LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS =
             TABLE.add(ofInt("log.flush.start.offset.checkpoint.interval.ms", 60_000).atLeast(0)
                     .high()
@@ -126,7 +124,7 @@ public final class BrokerLogSettings {
                     .note("Whether a new segment takes its full size on disk at once."));
     public static final Setting<Long> LOG_RETENTION_BYTES =
             TABLE.add(ofLong("log.retention.bytes", -1).high().clusterWide()
-                    .note("Bytes a partition keeps before old segments go; -1 means no limit."));
+                    .note("Bytes a partition keeps before old segments are deleted; -1 means no limit."));
     public static final Setting<Long> LOG_RETENTION_CHECK_INTERVAL_MS =
             TABLE.add(ofLong("log.retention.check.interval.ms", 300_000).atLeast(1)
                     .note("How often segments are examined for deletion."));
@@ -139,11 +137,10 @@ public final class BrokerLogSettings {
                     .note("Minutes a segment is kept; milliseconds come first if given."));
     public static final Setting<Long> LOG_RETENTION_MS =
             TABLE.add(ofLong("log.retention.ms").high().clusterWide()
-                    .note("Milliseconds a segment is kept; -1 means for ever."));
+                    .note("Milliseconds a segment is kept; -1 means forever."));
     public static final Setting<Integer> LOG_ROLL_HOURS =
             TABLE.add(ofInt("log.roll.hours", 168).atLeast(1).high()
-                    .note("Hours after which a new segment is begun; milliseconds come first if "
-                            + "given."));
+                    .note("Hours after which a new segment is started; milliseconds come first if given."));
     public static final Setting<Integer> LOG_ROLL_JITTER_HOURS =
             TABLE.add(ofInt("log.roll.jitter.hours", 0).atLeast(0).high()
                     .note("Hours by which a roll may come earlier; milliseconds come first if "
@@ -153,7 +150,7 @@ public final class BrokerLogSettings {
                     .note("Milliseconds by which a roll may come earlier."));
     public static final Setting<Long> LOG_ROLL_MS =
             TABLE.add(ofLong("log.roll.ms").high().clusterWide()
-                    .note("Milliseconds after which a new segment is begun."));
+                    .note("Milliseconds after which a new segment is started."));
     public static final Setting<Integer> LOG_SEGMENT_BYTES =
             TABLE.add(ofInt("log.segment.bytes", 1_073_741_824).atLeast(1_048_576).high()
                     .clusterWide()
@@ -164,7 +161,7 @@ public final class BrokerLogSettings {
     public static final Setting<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES =
             TABLE.add(ofInt("max.decompressed.message.bytes", 2_147_483_639)
                     .between(1, 2_147_483_639).clusterWide()
-                    .note("Largest record that is accepted, as unpacked."));
+                    .note("Largest record that is accepted, after decompression."));
     public static final Setting<Integer> MESSAGE_MAX_BYTES =
             TABLE.add(ofInt("message.max.bytes", 1_048_588).atLeast(0).high().clusterWide()
                     .note("Largest batch that is accepted, as compressed."));

@@ -31,8 +31,7 @@ public final class BrokerSettings {
 
     public static final Setting<List<String>> ADVERTISED_LISTENERS =
             TABLE.add(ofUnsetList("advertised.listeners").someItems().high()
-                    .note("The addresses clients are told to connect to, where they differ from "
-                            + "`listeners`."));
+                    .note("The addresses that are advertised to clients, where they differ from `listeners`."));
     public static final Setting<String> ALTER_CONFIG_POLICY_CLASS_NAME =
             TABLE.add(ofClass("alter.config.policy.class.name").low()
                     .note("A policy that may refuse changes of settings."));
@@ -47,7 +46,7 @@ public final class BrokerSettings {
                     .note("The older name of `node.id`."));
     public static final Setting<String> BROKER_RACK =
             TABLE.add(ofString("broker.rack")
-                    .note("Where this broker stands; replicas are spread over racks."));
+                    .note("The rack of this broker; replicas are spread over racks."));
     public static final Setting<String> CLIENT_QUOTA_CALLBACK_CLASS =
             TABLE.add(ofClass("client.quota.callback.class").low()
                     .note("A plug-in that computes client quotas."));
@@ -82,7 +81,7 @@ public final class BrokerSettings {
                             + "listeners if unset."));
     public static final Setting<Integer> FETCH_MAX_BYTES =
             TABLE.add(ofInt("fetch.max.bytes", 57_671_680).atLeast(1_024)
-                    .note("Most bytes in one fetch response, but for a single larger batch."));
+                    .note("Most bytes in one fetch response, except for a single larger batch."));
     public static final Setting<Integer> FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS =
             TABLE.add(ofInt("fetch.purgatory.purge.interval.requests", 1_000)
                     .note("Answered fetches that may pile up before they are swept out."));
@@ -150,7 +149,7 @@ public final class BrokerSettings {
                     .note("Length of one sample of a metric."));
     public static final Setting<Integer> NODE_ID =
             TABLE.add(ofInt("node.id").atLeast(0).high().required()
-                    .note("This node's number in the cluster."));
+                    .note("This node's id in the cluster."));
     public static final Setting<Integer> NUM_IO_THREADS =
             TABLE.add(ofInt("num.io.threads", 8).atLeast(1).high().clusterWide()
                     .note("Threads for what may block: fsync, cold reads, deletions, recovery."));
@@ -221,62 +220,65 @@ public final class BrokerSettings {
     public static final Setting<String> MOLDAU_DURABILITY =
             TABLE.add(ofString("moldau.durability", "replicated")
                     .oneOf("replicated", "fsync").clusterWide().internal()
-                    .note("Whether a batch counts once it is on its replicas or once on disk."));
+                    .note("Whether `acks=all` waits until the in-sync replicas have a batch in memory (`replicated`) "
+                            + "or have flushed it to disk (`fsync`)."));
 
     /// Ours: see `moldau.base.Loops`. Half of the cores if not given.
     /// Its default is a wish: if that port is taken, one of the next will do.
     public static final Setting<String> MOLDAU_HTTP_LISTENERS =
             TABLE.add(ofString("moldau.http.listeners", "http://127.0.0.1:9080").internal()
-                    .note("Where the console, metrics and health answer; empty for nowhere."));
+                    .note("Address of the web console, the schema registry, metrics and health checks; empty turns "
+                            + "them off."));
     public static final Setting<String> MOLDAU_METRICS_LISTENERS =
             TABLE.add(ofString("moldau.metrics.listeners", "").internal()
-                    .note("Where metrics and health answer besides, to other machines too: http://0.0.0.0:9404. "
-                            + "Whoever reaches it reads names of topics and groups, and changes nothing."));
+                    .note("Another address for metrics and health checks only, such as `http://0.0.0.0:9404`. Anyone "
+                            + "who reaches it can read the names of topics and groups."));
     public static final Setting<String> MOLDAU_REGISTRY_LISTENERS =
             TABLE.add(ofString("moldau.registry.listeners", "").internal()
-                    .note("Where the schema registry answers besides, to other machines too: http://0.0.0.0:8081. "
-                            + "Whoever reaches it may do what a client without a log-in may."));
+                    .note("Another address for the schema registry only, such as `http://0.0.0.0:8081`. Anyone who "
+                            + "reaches it has the permissions of an unauthenticated client."));
     public static final Setting<Secret> MOLDAU_CONSOLE_REGISTRY_URL =
             TABLE.add(ofPassword("moldau.console.registry.url").internal()
-                    .note("Another schema registry, by which the console reads records instead of by the cluster's."));
+                    .note("URL of another schema registry that the web console uses to decode records."));
     public static final Setting<Integer> MOLDAU_LOOPS =
             TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
-                    .note("Event loops that serve connections and partitions."));
+                    .note("Number of event loops, the threads that serve connections and partitions."));
 
     /// Ours: without it no class is loaded by its name.
     public static final Setting<String> MOLDAU_PLUGINS =
             TABLE.add(ofString("moldau.plugins", "").internal()
-                    .note("The folder of plug-ins: a jar or a folder of jars for each."));
+                    .note("The directory of plug-ins, with one jar or one directory of jars for each."));
 
     /// Ours: for clusters that begin with one node and grow.
     public static final Setting<Boolean> MOLDAU_REPLICATION_FITS_CLUSTER =
             TABLE.add(ofBoolean("moldau.replication.fits.cluster", false).internal()
-                    .note("Whether topics whose number of replicas comes from settings get fewer while the cluster"
-                            + " has fewer brokers."));
+                    .note("Whether a replication factor that comes from a setting is lowered to the number of "
+                            + "brokers."));
 
     /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =
             TABLE.add(ofLong("moldau.scrub.interval.ms", 604_800_000).atLeast(1000).internal()
-                    .note("How often all logs are read to look for rot."));
+                    .note("How often all logs are read to detect corruption."));
 
     /// Ours, as above.
     public static final Setting<Long> MOLDAU_SCRUB_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.scrub.bytes.per.second", 4_194_304).atLeast(0).internal()
-                    .note("Bytes of logs read per second to look for rot; 0 for none."));
+                    .note("Bytes of logs read per second to detect corruption; 0 turns scrubbing off."));
 
     /// Ours, as the next three: what a node warns of, and whom. The address is a secret, as those of chats are.
     public static final Setting<Secret> MOLDAU_WARNINGS_URL =
             TABLE.add(Setting.ofPassword("moldau.warnings.url").internal()
-                    .note("A web address to which the beginning and the end of each warning are posted as JSON."));
+                    .note("A webhook to which the start and the end of each warning are posted as JSON."));
     public static final Setting<String> MOLDAU_WARNINGS_TOPIC =
             TABLE.add(ofString("moldau.warnings.topic", "").internal()
                     .note("A topic to which the beginning and the end of each warning are written; empty for none."));
     public static final Setting<List<String>> MOLDAU_WARNINGS_OFF =
             TABLE.add(ofList("moldau.warnings.off").internal()
-                    .note("Rules that do not warn, or not of some: certificate-ends, group-falls-behind:test-*."));
+                    .note("Warnings to suppress, entirely or for some subjects, such as "
+                            + "`certificate-ends,group-falls-behind:test-*`."));
     public static final Setting<Integer> MOLDAU_WARNINGS_DISK_HOURS =
             TABLE.add(ofInt("moldau.warnings.disk.hours", 12).between(1, 720).internal()
-                    .note("How many hours before a disk is full there is a warning."));
+                    .note("How many hours before a disk is full the node raises a warning."));
 
     private BrokerSettings() {}
 }

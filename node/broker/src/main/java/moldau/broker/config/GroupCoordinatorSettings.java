@@ -27,7 +27,7 @@ public final class GroupCoordinatorSettings {
     public static final Setting<Boolean> GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("group.consumer.assignor.offload.enable", true).clusterWide()
                     .internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("group.consumer.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members of consumer groups send heartbeats."));
@@ -63,7 +63,7 @@ public final class GroupCoordinatorSettings {
                     .note("How often subscribed patterns are matched against the topics again."));
     public static final Setting<Integer> GROUP_CONSUMER_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("group.consumer.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member of a consumer group not heard of for this long is removed."));
+                    .note("A member of a consumer group that sends no heartbeat for this long is removed."));
     public static final Setting<Integer> GROUP_COORDINATOR_APPEND_LINGER_MS =
             TABLE.add(ofInt("group.coordinator.append.linger.ms", -1).atLeast(-1)
                     .note("How long a group coordinator gathers records before it writes them; "
@@ -98,7 +98,7 @@ public final class GroupCoordinatorSettings {
                     .note("Shortest session timeout a classic member may ask for."));
     public static final Setting<Long> GROUP_STREAMS_ACCEPTABLE_RECOVERY_LAG =
             TABLE.add(ofLong("group.streams.acceptable.recovery.lag", 10_000).atLeast(0).internal()
-                    .note("Records a copy may lack and still take over a task."));
+                    .note("Records that a standby replica may lag behind and still take over a task."));
     public static final Setting<Integer> GROUP_STREAMS_ASSIGNMENT_INTERVAL_MS =
             TABLE.add(ofInt("group.streams.assignment.interval.ms", 1_000).atLeast(0).clusterWide()
                     .note("Shortest time between two assignments of a streams group."));
@@ -108,7 +108,7 @@ public final class GroupCoordinatorSettings {
     public static final Setting<Boolean> GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("group.streams.assignor.offload.enable", true).clusterWide()
                     .internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> GROUP_STREAMS_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("group.streams.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members of streams groups send heartbeats."));
@@ -130,10 +130,10 @@ public final class GroupCoordinatorSettings {
                     .note("Most members of one streams group."));
     public static final Setting<Integer> GROUP_STREAMS_MAX_STANDBY_REPLICAS =
             TABLE.add(ofInt("group.streams.max.standby.replicas", 2).atLeast(0)
-                    .note("Upper bound of a streams group's own number of standby copies."));
+                    .note("Upper bound of a streams group's own number of standby replicas."));
     public static final Setting<Integer> GROUP_STREAMS_MAX_WARMUP_REPLICAS =
             TABLE.add(ofInt("group.streams.max.warmup.replicas", 20).atLeast(0).internal()
-                    .note("Upper bound of a streams group's own number of warm-up copies."));
+                    .note("Upper bound of a streams group's own number of warm-up replicas."));
     public static final Setting<Integer> GROUP_STREAMS_MIN_ASSIGNMENT_INTERVAL_MS =
             TABLE.add(ofInt("group.streams.min.assignment.interval.ms", 0).atLeast(0)
                     .note("Lower bound of a streams group's own assignment interval."));
@@ -146,22 +146,22 @@ public final class GroupCoordinatorSettings {
     public static final Setting<Integer> GROUP_STREAMS_MIN_TASK_OFFSET_INTERVAL_MS =
             TABLE.add(ofInt("group.streams.min.task.offset.interval.ms", 15_000).atLeast(1)
                     .internal()
-                    .note("Lower bound of how often members tell how far their copies are."));
+                    .note("Lower bound of the interval at which members report the offsets of their tasks."));
     public static final Setting<Integer> GROUP_STREAMS_NUM_STANDBY_REPLICAS =
             TABLE.add(ofInt("group.streams.num.standby.replicas", 0).atLeast(0)
-                    .note("Standby copies of each stateful task of a streams group."));
+                    .note("Standby replicas of each stateful task of a streams group."));
     public static final Setting<Integer> GROUP_STREAMS_NUM_WARMUP_REPLICAS =
             TABLE.add(ofInt("group.streams.num.warmup.replicas", 2).atLeast(0).internal()
-                    .note("Copies that are brought up to date before tasks move to them."));
+                    .note("Replicas that are brought up to date before tasks move to them."));
     public static final Setting<List<String>> GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS =
             TABLE.add(ofList("group.streams.rack.aware.assignment.tags").low()
-                    .note("Client tags over which standby copies are spread."));
+                    .note("Client tags over which standby replicas are spread."));
     public static final Setting<Integer> GROUP_STREAMS_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("group.streams.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member of a streams group not heard of for this long is removed."));
+                    .note("A member of a streams group that sends no heartbeat for this long is removed."));
     public static final Setting<Integer> GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS =
             TABLE.add(ofInt("group.streams.task.offset.interval.ms", 60_000).atLeast(1).internal()
-                    .note("How often members tell how far their copies are."));
+                    .note("How often members report the offsets of their tasks."));
     public static final Setting<String> GROUP_STREAMS_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS =
             TABLE.add(ofClass("group.streams.topology.description.plugin.class")
                     .note("The class that keeps descriptions of topologies."));

@@ -19,13 +19,13 @@ public final class GroupSettings {
                     .note("Shortest time between two assignments of the group."));
     public static final Setting<Boolean> CONSUMER_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("consumer.assignor.offload.enable", true).internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> CONSUMER_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("consumer.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members send heartbeats."));
     public static final Setting<Integer> CONSUMER_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("consumer.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member not heard of for this long is removed."));
+                    .note("A member that sends no heartbeat for this long is removed."));
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
             TABLE.add(ofBoolean("errors.deadletterqueue.copy.record.enable", false)
                     .note("Whether the whole record goes to the dead-letter topic."));
@@ -37,22 +37,21 @@ public final class GroupSettings {
                     .note("Shortest time between two assignments of the share group."));
     public static final Setting<Boolean> SHARE_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("share.assignor.offload.enable", true).internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<String> SHARE_AUTO_OFFSET_RESET =
             TABLE.add(ofString("share.auto.offset.reset", "latest").limit(StartOffset.LIMIT)
                     .note("Where a share group begins: `latest`, `earliest`, or a duration back "
                             + "as `by_duration:PT1H`."));
     public static final Setting<Integer> SHARE_DELIVERY_COUNT_LIMIT =
             TABLE.add(ofInt("share.delivery.count.limit", 5).atLeast(2)
-                    .note("How often a record is delivered before it is given up."));
+                    .note("How often a record is delivered before it is discarded."));
     public static final Setting<Integer> SHARE_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("share.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members of the share group send heartbeats."));
     public static final Setting<String> SHARE_ISOLATION_LEVEL =
             TABLE.add(ofString("share.isolation.level", "read_uncommitted")
                     .oneOf("read_committed", "read_uncommitted")
-                    .note("Whether a share group sees records of transactions that go on or "
-                            + "were aborted."));
+                    .note("Whether a share group gets records of open and aborted transactions."));
     public static final Setting<Integer> SHARE_PARTITION_MAX_RECORD_LOCKS =
             TABLE.add(ofInt("share.partition.max.record.locks", 2_000).atLeast(100)
                     .note("Most records of a partition that are out for delivery at once."));
@@ -64,10 +63,10 @@ public final class GroupSettings {
                     .note("Whether a consumer may prolong its hold on a record."));
     public static final Setting<Integer> SHARE_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("share.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member of the share group not heard of for this long is removed."));
+                    .note("A member of the share group that sends no heartbeat for this long is removed."));
     public static final Setting<Long> STREAMS_ACCEPTABLE_RECOVERY_LAG =
             TABLE.add(ofLong("streams.acceptable.recovery.lag", 10_000).atLeast(0).internal()
-                    .note("Records a copy may lack and still take over a task."));
+                    .note("Records that a standby replica may lag behind and still take over a task."));
     public static final Setting<Integer> STREAMS_ASSIGNMENT_INTERVAL_MS =
             TABLE.add(ofInt("streams.assignment.interval.ms", 1_000).atLeast(0)
                     .note("Shortest time between two assignments of the streams group."));
@@ -76,7 +75,7 @@ public final class GroupSettings {
                     .note("The assignor of the streams group."));
     public static final Setting<Boolean> STREAMS_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("streams.assignor.offload.enable", true).internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> STREAMS_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("streams.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members of the streams group send heartbeats."));
@@ -86,25 +85,26 @@ public final class GroupSettings {
                             + "assignment."));
     public static final Setting<Integer> STREAMS_NUM_STANDBY_REPLICAS =
             TABLE.add(ofInt("streams.num.standby.replicas", 0).atLeast(0)
-                    .note("Standby copies of each stateful task."));
+                    .note("Standby replicas of each stateful task."));
     public static final Setting<Integer> STREAMS_NUM_WARMUP_REPLICAS =
             TABLE.add(ofInt("streams.num.warmup.replicas", 2).atLeast(0).internal()
-                    .note("Copies that are brought up to date before tasks move to them."));
+                    .note("Replicas that are brought up to date before tasks move to them."));
     public static final Setting<List<String>> STREAMS_RACK_AWARE_ASSIGNMENT_TAGS =
             TABLE.add(ofList("streams.rack.aware.assignment.tags").low()
-                    .note("Client tags over which standby copies are spread."));
+                    .note("Client tags over which standby replicas are spread."));
     public static final Setting<Integer> STREAMS_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("streams.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member of the streams group not heard of for this long is removed."));
+                    .note("A member of the streams group that sends no heartbeat for this long is removed."));
     public static final Setting<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
             TABLE.add(ofInt("streams.task.offset.interval.ms", 60_000).atLeast(1).internal()
-                    .note("How often members tell how far their copies are."));
+                    .note("How often members report the offsets of their tasks."));
     public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MS =
             TABLE.add(ofInt("moldau.share.retry.backoff.ms", 0).atLeast(0).internal()
-                    .note("How long a record that came back waits for its next delivery; twice as long each time."));
+                    .note("How long a released record waits for its second delivery; the wait doubles with each "
+                            + "delivery."));
     public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MAX_MS =
             TABLE.add(ofInt("moldau.share.retry.backoff.max.ms", 900_000).atLeast(0).internal()
-                    .note("Where the doubling of that wait ends."));
+                    .note("Longest wait between two deliveries of a record."));
     public static final Setting<String> MOLDAU_SHARE_NOT_BEFORE_HEADER =
             TABLE.add(ofString("moldau.share.not.before.header", "").internal()
                     .note("The header that names a time before which a record is not delivered."));
@@ -113,7 +113,7 @@ public final class GroupSettings {
                     .note("Whether a record waits until the earlier ones of its key are finished."));
     public static final Setting<Long> MOLDAU_SHARE_TTL_MS =
             TABLE.add(ofLong("moldau.share.ttl.ms", -1).atLeast(-1).internal()
-                    .note("The age from which a record is given up instead of delivered; -1 for none."));
+                    .note("The age from which a record is discarded instead of delivered; -1 means never."));
 
     private GroupSettings() {}
 }

@@ -17,13 +17,13 @@ public final class QuorumSettings {
 
     public static final Setting<Boolean> AUTO_LEADER_REBALANCE_ENABLE =
             TABLE.add(ofBoolean("auto.leader.rebalance.enable", true).high()
-                    .note("Whether leadership returns to preferred replicas by itself."));
+                    .note("Whether leadership returns to preferred replicas automatically."));
     public static final Setting<Integer> BROKER_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("broker.heartbeat.interval.ms", 2_000)
                     .note("How often a broker tells the controller that it is alive."));
     public static final Setting<Integer> BROKER_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("broker.session.timeout.ms", 9_000)
-                    .note("A broker not heard of for this long is fenced."));
+                    .note("A broker that sends no heartbeat for this long is fenced."));
     public static final Setting<Boolean> CONTROLLED_SHUTDOWN_ENABLE =
             TABLE.add(ofBoolean("controlled.shutdown.enable", true)
                     .note("Whether a broker that stops hands its leaderships over first."));
@@ -111,21 +111,19 @@ public final class QuorumSettings {
                     .note("Largest size of a segment of the metadata log."));
     public static final Setting<Long> METADATA_LOG_SEGMENT_MS =
             TABLE.add(ofLong("metadata.log.segment.ms", 604_800_000).high()
-                    .note("Time after which a new segment of the metadata log is begun."));
+                    .note("Time after which a new segment of the metadata log is started."));
     public static final Setting<Integer> METADATA_MAX_IDLE_INTERVAL_MS =
             TABLE.add(ofInt("metadata.max.idle.interval.ms", 500).atLeast(0).low()
-                    .note("How often an idle quorum leader writes a record that says nothing; 0 "
-                            + "means never."));
+                    .note("How often an idle quorum leader writes a no-op record; 0 means never."));
     public static final Setting<Long> METADATA_MAX_RETENTION_BYTES =
             TABLE.add(ofLong("metadata.max.retention.bytes", 104_857_600).high()
-                    .note("Bytes of metadata log and snapshots kept before old ones go."));
+                    .note("Bytes of metadata log and snapshots kept before old ones are deleted."));
     public static final Setting<Long> METADATA_MAX_RETENTION_MS =
             TABLE.add(ofLong("metadata.max.retention.ms", 604_800_000).high()
                     .note("How long metadata log and snapshots are kept."));
     public static final Setting<Long> UNCLEAN_LEADER_ELECTION_INTERVAL_MS =
             TABLE.add(ofLong("unclean.leader.election.interval.ms", 300_000).atLeast(1).internal()
-                    .note("How often the controller looks for partitions to elect such leaders "
-                            + "for."));
+                    .note("How often the controller looks for partitions that need an unclean election."));
 
     private QuorumSettings() {}
 }

@@ -51,7 +51,7 @@ public final class ReplicationSettings {
                             + "replicas."));
     public static final Setting<String> REPLICA_SELECTOR_CLASS =
             TABLE.add(ofString("replica.selector.class")
-                    .note("What picks the replica a consumer reads from."));
+                    .note("Plug-in that picks the replica from which a consumer reads."));
     public static final Setting<Integer> REPLICA_SOCKET_RECEIVE_BUFFER_BYTES =
             TABLE.add(ofInt("replica.socket.receive.buffer.bytes", 65_536).high()
                     .note("Receive buffer of a follower's sockets."));
@@ -71,11 +71,11 @@ public final class ReplicationSettings {
     public static final Setting<Long> LEADER_REPLICATION_THROTTLED_RATE =
             THROTTLES.add(ofLong("leader.replication.throttled.rate", Long.MAX_VALUE)
                     .atLeast(0).clusterWide()
-                    .note("Bytes per second throttled replicas may be read with by followers."));
+                    .note("Bytes per second that this broker sends as leader of throttled replicas."));
     public static final Setting<Long> FOLLOWER_REPLICATION_THROTTLED_RATE =
             THROTTLES.add(ofLong("follower.replication.throttled.rate", Long.MAX_VALUE)
                     .atLeast(0).clusterWide()
-                    .note("Bytes per second throttled replicas may follow with."));
+                    .note("Bytes per second that this broker fetches as follower of throttled replicas."));
     public static final Setting<Long> REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND =
             THROTTLES.add(ofLong("replica.alter.log.dirs.io.max.bytes.per.second", Long.MAX_VALUE)
                     .atLeast(0).clusterWide()

@@ -17,7 +17,7 @@ public final class ShareGroupSettings {
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE =
             TABLE.add(ofBoolean("errors.deadletterqueue.auto.create.topics.enable", false)
                     .clusterWide()
-                    .note("Whether a dead-letter topic that is missing is made."));
+                    .note("Whether a dead-letter topic that is missing is created."));
     public static final Setting<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX =
             TABLE.add(ofString("errors.deadletterqueue.topic.name.prefix", "dlq.").clusterWide()
                     .note("What names of dead-letter topics begin with."));
@@ -30,11 +30,10 @@ public final class ShareGroupSettings {
     public static final Setting<Boolean> GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE =
             TABLE.add(ofBoolean("group.share.assignor.offload.enable", true).clusterWide()
                     .internal()
-                    .note("Whether assignments are computed aside."));
+                    .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> GROUP_SHARE_DELIVERY_COUNT_LIMIT =
             TABLE.add(ofInt("group.share.delivery.count.limit", 5).between(2, 10)
-                    .note("How often a record of a share group is delivered before it is given "
-                            + "up."));
+                    .note("How often a record of a share group is delivered before it is discarded."));
     public static final Setting<String> GROUP_SHARE_DLQ_MANAGER_CLASS_NAME =
             TABLE.add(ofString("group.share.dlq.manager.class.name",
                     "org.apache.kafka.server.share.dlq.DefaultShareGroupDLQManager").internal()
@@ -106,7 +105,7 @@ public final class ShareGroupSettings {
                             + "may get it."));
     public static final Setting<Integer> GROUP_SHARE_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("group.share.session.timeout.ms", 45_000).atLeast(1)
-                    .note("A member of a share group not heard of for this long is removed."));
+                    .note("A member of a share group that sends no heartbeat for this long is removed."));
     public static final Setting<Integer> SHARE_COORDINATOR_APPEND_LINGER_MS =
             TABLE.add(ofInt("share.coordinator.append.linger.ms", -1).atLeast(-1)
                     .note("How long a share coordinator gathers records before it writes them; "
@@ -138,7 +137,7 @@ public final class ShareGroupSettings {
     public static final Setting<Integer> SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS =
             TABLE.add(ofInt("share.coordinator.state.topic.prune.interval.ms", 300_000).atLeast(1)
                     .low().internal()
-                    .note("How often the share state topic is cut behind what is still needed."));
+                    .note("How often obsolete records are deleted from the share state topic."));
     public static final Setting<Short> SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR =
             TABLE.add(ofShort("share.coordinator.state.topic.replication.factor", 3).atLeast(1)
                     .high()

@@ -19,40 +19,68 @@ import static moldau.base.settings.Setting.ofString;
 /// The settings behind the prefixes `rsm.config.` and `rlmm.config.`: where the tier lies and how its objects are
 /// written, under the keys of Aiven's plug-in, and what `__remote_log_metadata` is like.
 public final class TierStoreSettings {
-    private static final SettingTable STORE = new SettingTable();
-    private static final SettingTable TOPIC = new SettingTable();
+    public static final SettingTable STORE = new SettingTable();
+    public static final SettingTable TOPIC = new SettingTable();
 
-    public static final Setting<String> BACKEND = STORE.add(ofString("storage.backend.class"));
-    public static final Setting<String> ROOT = STORE.add(ofString("storage.root").nonEmpty());
-    public static final Setting<String> BUCKET = STORE.add(ofString("storage.s3.bucket.name").nonEmpty());
-    public static final Setting<String> REGION = STORE.add(ofString("storage.s3.region").nonEmpty());
-    public static final Setting<String> ENDPOINT = STORE.add(ofString("storage.s3.endpoint.url").nonEmpty());
+    public static final Setting<String> BACKEND = STORE.add(ofString("storage.backend.class")
+            .note("Aiven's name for the kind of remote storage, ending in `S3Storage` or `FileSystemStorage`; by "
+                    + "default it follows from the other settings."));
+    public static final Setting<String> ROOT = STORE.add(ofString("storage.root").nonEmpty()
+            .note("An existing directory that all brokers share as remote storage."));
+    public static final Setting<String> BUCKET = STORE.add(ofString("storage.s3.bucket.name").nonEmpty()
+            .note("The bucket that is used as remote storage."));
+    public static final Setting<String> REGION = STORE.add(ofString("storage.s3.region").nonEmpty()
+            .note("The region of the bucket."));
+    public static final Setting<String> ENDPOINT = STORE.add(ofString("storage.s3.endpoint.url").nonEmpty()
+            .note("URL of an S3-compatible service such as MinIO or Ceph; by default Amazon's."));
     public static final Setting<Boolean> PATH_STYLE =
-            STORE.add(ofBoolean("storage.s3.path.style.access.enabled", false));
-    public static final Setting<String> STORAGE_CLASS = STORE.add(ofString("storage.s3.storage.class").nonEmpty());
+            STORE.add(ofBoolean("storage.s3.path.style.access.enabled", false)
+                    .note("Whether the bucket's name goes into the path instead of the host name; true by default if "
+                            + "an endpoint is set."));
+    public static final Setting<String> STORAGE_CLASS = STORE.add(ofString("storage.s3.storage.class").nonEmpty()
+            .note("Storage class of new objects; by default the bucket's."));
     public static final Setting<Integer> PART_BYTES =
-            STORE.add(ofInt("storage.s3.multipart.upload.part.size", 8 << 20).atLeast(5 << 20));
-    public static final Setting<Long> CALL_MS = STORE.add(ofLong("storage.s3.api.call.timeout", 120_000).atLeast(1));
+            STORE.add(ofInt("storage.s3.multipart.upload.part.size", 8 << 20).atLeast(5 << 20)
+                    .note("Bytes in each part of an upload."));
+    public static final Setting<Long> CALL_MS = STORE.add(ofLong("storage.s3.api.call.timeout", 120_000).atLeast(1)
+            .note("Milliseconds that a call to S3 may take, including retries."));
     public static final Setting<Long> ATTEMPT_MS =
-            STORE.add(ofLong("storage.s3.api.call.attempt.timeout", 30_000).atLeast(1));
-    public static final Setting<Secret> KEY_ID = STORE.add(ofPassword("storage.aws.access.key.id"));
-    public static final Setting<Secret> KEY_SECRET = STORE.add(ofPassword("storage.aws.secret.access.key"));
-    public static final Setting<Secret> SESSION_TOKEN = STORE.add(ofPassword("storage.aws.session.token"));
-    public static final Setting<String> KEY_PREFIX = STORE.add(ofString("key.prefix", ""));
-    public static final Setting<Integer> CHUNK_BYTES = STORE.add(ofInt("chunk.size", 4 << 20).between(1024, 64 << 20));
-    public static final Setting<Boolean> COMPRESSES = STORE.add(ofBoolean("compression.enabled", false));
+            STORE.add(ofLong("storage.s3.api.call.attempt.timeout", 30_000).atLeast(1)
+                    .note("Milliseconds that one attempt of a call to S3 may take."));
+    public static final Setting<Secret> KEY_ID = STORE.add(ofPassword("storage.aws.access.key.id")
+            .note("The access key; by default the variable `AWS_ACCESS_KEY_ID`."));
+    public static final Setting<Secret> KEY_SECRET = STORE.add(ofPassword("storage.aws.secret.access.key")
+            .note("The secret key; by default the variable `AWS_SECRET_ACCESS_KEY`."));
+    public static final Setting<Secret> SESSION_TOKEN = STORE.add(ofPassword("storage.aws.session.token")
+            .note("The session token; by default the variable `AWS_SESSION_TOKEN`."));
+    public static final Setting<String> KEY_PREFIX = STORE.add(ofString("key.prefix", "")
+            .note("Text before the key of every object, such as `cluster-a/`."));
+    public static final Setting<Integer> CHUNK_BYTES = STORE.add(ofInt("chunk.size", 4 << 20).between(1024, 64 << 20)
+            .note("Segments are compressed and encrypted in chunks of this many bytes."));
+    public static final Setting<Boolean> COMPRESSES = STORE.add(ofBoolean("compression.enabled", false)
+            .note("Whether segments are compressed with Zstandard."));
     public static final Setting<Boolean> SPARES_COMPRESSED =
-            STORE.add(ofBoolean("compression.heuristic.enabled", false));
-    public static final Setting<Boolean> ENCRYPTS = STORE.add(ofBoolean("encryption.enabled", false));
-    public static final Setting<String> KEY_PAIR = STORE.add(ofString("encryption.key.pair.id").nonEmpty());
-    public static final Setting<List<String>> KEY_PAIRS = STORE.add(ofList("encryption.key.pairs"));
+            STORE.add(ofBoolean("compression.heuristic.enabled", false)
+                    .note("Whether compression skips segments whose first batch is already compressed."));
+    public static final Setting<Boolean> ENCRYPTS = STORE.add(ofBoolean("encryption.enabled", false)
+            .note("Whether segments are encrypted with AES-256-GCM."));
+    public static final Setting<String> KEY_PAIR = STORE.add(ofString("encryption.key.pair.id").nonEmpty()
+            .note("The RSA key pair that protects the keys of new segments."));
+    public static final Setting<List<String>> KEY_PAIRS = STORE.add(ofList("encryption.key.pairs")
+            .note("Ids of all key pairs that segments were written with. `ID.public.key.file` and "
+                    + "`ID.private.key.file` below this key name the PEM files of each."));
 
     public static final Setting<Integer> PARTITIONS =
-            TOPIC.add(ofInt("remote.log.metadata.topic.num.partitions", 50).atLeast(1));
+            TOPIC.add(ofInt("remote.log.metadata.topic.num.partitions", 50).atLeast(1)
+                    .note("Partitions of `__remote_log_metadata`; not to be changed later."));
     public static final Setting<Short> REPLICAS =
-            TOPIC.add(ofShort("remote.log.metadata.topic.replication.factor", 3).atLeast(1));
-    public static final Setting<Short> MIN_ISR = TOPIC.add(ofShort("remote.log.metadata.topic.min.isr", 2).atLeast(1));
-    public static final Setting<Long> RETENTION_MS = TOPIC.add(ofLong("remote.log.metadata.topic.retention.ms", -1));
+            TOPIC.add(ofShort("remote.log.metadata.topic.replication.factor", 3).atLeast(1)
+                    .note("Replicas of `__remote_log_metadata`; unless it is set, at most "
+                            + "`offsets.topic.replication.factor`."));
+    public static final Setting<Short> MIN_ISR = TOPIC.add(ofShort("remote.log.metadata.topic.min.isr", 2).atLeast(1)
+            .note("In-sync replicas that `__remote_log_metadata` needs."));
+    public static final Setting<Long> RETENTION_MS = TOPIC.add(ofLong("remote.log.metadata.topic.retention.ms", -1)
+            .note("Retention of `__remote_log_metadata`; -1 means forever."));
 
     private static final String AIVEN = "io.aiven.kafka.tieredstorage.RemoteStorageManager";
 

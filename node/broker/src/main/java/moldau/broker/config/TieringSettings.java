@@ -19,11 +19,10 @@ public final class TieringSettings {
                     .note("Whether a new follower starts at the end of what is tiered."));
     public static final Setting<Long> LOG_REMOTE_COPY_LAG_BYTES =
             TABLE.add(ofLong("log.remote.copy.lag.bytes", -1).atLeast(-1).clusterWide()
-                    .note("Newest bytes that are not copied to the remote tier yet; -1 "
-                            + "means as little as can be."));
+                    .note("Newest bytes that are not copied to remote storage yet; -1 means as little as can be."));
     public static final Setting<Long> LOG_REMOTE_COPY_LAG_MS =
             TABLE.add(ofLong("log.remote.copy.lag.ms", 0).atLeast(-1).clusterWide()
-                    .note("How old a closed segment is when it is copied to the remote tier."));
+                    .note("How old a closed segment is when it is copied to remote storage."));
     public static final Setting<Integer> REMOTE_FETCH_MAX_WAIT_MS =
             TABLE.add(ofInt("remote.fetch.max.wait.ms", 500).atLeast(1).clusterWide()
                     .note("How long a fetch may wait for tiered data."));
@@ -38,36 +37,35 @@ public final class TieringSettings {
     public static final Setting<Long> REMOTE_LOG_INDEX_FILE_CACHE_TTL_MS =
             TABLE.add(ofLong("remote.log.index.file.cache.ttl.ms", 900_000).atLeast(-1).low()
                     .internal()
-                    .note("How long an unused index of a tiered segment is kept; -1 means for "
-                            + "ever."));
+                    .note("How long an unused index of a tiered segment is kept; -1 means forever."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE =
             TABLE.add(ofInt("remote.log.manager.copier.thread.pool.size", 10).atLeast(1)
                     .clusterWide()
-                    .note("Threads that copy segments to the remote tier."));
+                    .note("Threads that copy segments to remote storage."));
     public static final Setting<Long> REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND =
             TABLE.add(ofLong("remote.log.manager.copy.max.bytes.per.second", Long.MAX_VALUE)
                     .atLeast(1).clusterWide()
-                    .note("Bytes per second copied to the remote tier."));
+                    .note("Bytes per second copied to remote storage."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM =
             TABLE.add(ofInt("remote.log.manager.copy.quota.window.num", 11).atLeast(1)
-                    .note("Samples kept to measure copying to the remote tier."));
+                    .note("Samples kept to measure copying to remote storage."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS =
             TABLE.add(ofInt("remote.log.manager.copy.quota.window.size.seconds", 1).atLeast(1)
-                    .note("Length of one sample when copying to the remote tier is measured."));
+                    .note("Length of one sample when copying to remote storage is measured."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE =
             TABLE.add(ofInt("remote.log.manager.expiration.thread.pool.size", 10).atLeast(1)
                     .clusterWide()
-                    .note("Threads that delete from the remote tier."));
+                    .note("Threads that delete from remote storage."));
     public static final Setting<Long> REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND =
             TABLE.add(ofLong("remote.log.manager.fetch.max.bytes.per.second", Long.MAX_VALUE)
                     .atLeast(1).clusterWide()
-                    .note("Bytes per second read from the remote tier."));
+                    .note("Bytes per second read from remote storage."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM =
             TABLE.add(ofInt("remote.log.manager.fetch.quota.window.num", 11).atLeast(1)
-                    .note("Samples kept to measure reading from the remote tier."));
+                    .note("Samples kept to measure reading from remote storage."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS =
             TABLE.add(ofInt("remote.log.manager.fetch.quota.window.size.seconds", 1).atLeast(1)
-                    .note("Length of one sample when reading from the remote tier is measured."));
+                    .note("Length of one sample when reading from remote storage is measured."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE =
             TABLE.add(ofInt("remote.log.manager.follower.thread.pool.size", 2).atLeast(1)
                     .clusterWide()
@@ -98,31 +96,31 @@ public final class TieringSettings {
                     "org.apache.kafka.server.log.remote.metadata.storage."
                             + "TopicBasedRemoteLogMetadataManager")
                     .nonEmpty()
-                    .note("What remembers which segments are tiered."));
+                    .note("The class that stores remote log metadata."));
     public static final Setting<String> REMOTE_LOG_METADATA_MANAGER_CLASS_PATH =
             TABLE.add(ofString("remote.log.metadata.manager.class.path")
-                    .note("Where the classes of the tier's memory are found."));
+                    .note("Class path of the remote log metadata manager."));
     public static final Setting<String> REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX =
             TABLE.add(ofString("remote.log.metadata.manager.impl.prefix", "rlmm.config.").nonEmpty()
-                    .note("Prefix of the settings of the tier's memory."));
+                    .note("Prefix of the settings for remote log metadata."));
     public static final Setting<String> REMOTE_LOG_METADATA_MANAGER_LISTENER_NAME =
             TABLE.add(ofString("remote.log.metadata.manager.listener.name").nonEmpty()
-                    .note("The listener the tier's memory connects to."));
+                    .note("The listener through which remote log metadata is read and written."));
     public static final Setting<Integer> REMOTE_LOG_READER_MAX_PENDING_TASKS =
             TABLE.add(ofInt("remote.log.reader.max.pending.tasks", 100).atLeast(1)
-                    .note("Reads from the remote tier that may wait."));
+                    .note("Reads from remote storage that may wait."));
     public static final Setting<Integer> REMOTE_LOG_READER_THREADS =
             TABLE.add(ofInt("remote.log.reader.threads", 10).atLeast(1).clusterWide()
-                    .note("Threads that read from the remote tier."));
+                    .note("Threads that read from remote storage."));
     public static final Setting<String> REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME =
             TABLE.add(ofString("remote.log.storage.manager.class.name").nonEmpty()
-                    .note("What stores tiered segments."));
+                    .note("The plug-in whose settings and object layout remote storage uses."));
     public static final Setting<String> REMOTE_LOG_STORAGE_MANAGER_CLASS_PATH =
             TABLE.add(ofString("remote.log.storage.manager.class.path")
-                    .note("Where the classes of the tier's storage are found."));
+                    .note("Class path of the remote storage plug-in."));
     public static final Setting<String> REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX =
             TABLE.add(ofString("remote.log.storage.manager.impl.prefix", "rsm.config.").nonEmpty()
-                    .note("Prefix of the settings of the tier's storage."));
+                    .note("Prefix of the settings for remote storage."));
     public static final Setting<Boolean> REMOTE_LOG_STORAGE_SYSTEM_ENABLE =
             TABLE.add(ofBoolean("remote.log.storage.system.enable", false)
                     .note("Whether topics may be tiered."));
@@ -130,12 +128,13 @@ public final class TieringSettings {
     /// Ours: the tier's cache is in memory.
     public static final Setting<Long> MOLDAU_REMOTE_CACHE_BYTES =
             TABLE.add(ofLong("moldau.remote.cache.bytes", 64 << 20).atLeast(1 << 20).internal()
-                    .note("Memory for what was read from the remote tier."));
+                    .note("Memory for what was read from remote storage."));
 
     /// Ours: for a cluster that has lost its disks. A broker's setting, since whoever gives it gets others' records.
     public static final Setting<List<String>> MOLDAU_REMOTE_RESTORE =
             TABLE.add(Setting.ofList("moldau.remote.restore").internal()
-                    .note("Folders of the remote tier whose segments go to new tiered topics of the same names."));
+                    .note("Directories in remote storage whose segments are taken over by new tiered topics of the "
+                            + "same names."));
 
     /// Says which segments are in the tier.
     public static final String METADATA_TOPIC = "__remote_log_metadata";

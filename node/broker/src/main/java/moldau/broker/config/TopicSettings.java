@@ -22,7 +22,7 @@ public final class TopicSettings {
                     .note("Largest size of a segment."));
     public static final Setting<Long> SEGMENT_MS =
             TABLE.add(ofLong("segment.ms", 604_800_000).atLeast(1)
-                    .note("Milliseconds after which a new segment is begun."));
+                    .note("Milliseconds after which a new segment is started."));
     public static final Setting<Long> SEGMENT_JITTER_MS =
             TABLE.add(ofLong("segment.jitter.ms", 0).atLeast(0)
                     .note("Milliseconds by which a roll may come earlier."));
@@ -31,16 +31,16 @@ public final class TopicSettings {
                     .note("Largest size of an index file."));
     public static final Setting<Long> FLUSH_MESSAGES =
             TABLE.add(ofLong("flush.messages", Long.MAX_VALUE).atLeast(1)
-                    .note("Records after which a log is forced to disk."));
+                    .note("Records after which a log is flushed to disk."));
     public static final Setting<Long> FLUSH_MS =
             TABLE.add(ofLong("flush.ms", Long.MAX_VALUE).atLeast(0)
-                    .note("Time after which a log is forced to disk."));
+                    .note("Time after which a log is flushed to disk."));
     public static final Setting<Long> RETENTION_BYTES =
             TABLE.add(ofLong("retention.bytes", -1)
-                    .note("Bytes a partition keeps before old segments go; -1 means no limit."));
+                    .note("Bytes a partition keeps before old segments are deleted; -1 means no limit."));
     public static final Setting<Long> RETENTION_MS =
             TABLE.add(ofLong("retention.ms", 604_800_000).atLeast(-1)
-                    .note("Milliseconds a segment is kept; -1 means for ever."));
+                    .note("Milliseconds a segment is kept; -1 means forever."));
     public static final Setting<Integer> MAX_MESSAGE_BYTES =
             TABLE.add(ofInt("max.message.bytes", 1_048_588).atLeast(0)
                     .note("Largest batch that is accepted, as compressed."));
@@ -61,7 +61,7 @@ public final class TopicSettings {
                     .note("How long a deleted file stays on disk under another name."));
     public static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO =
             TABLE.add(ofDouble("min.cleanable.dirty.ratio", 0.5).between(0.0, 1.0)
-                    .note("Share of not yet compacted bytes from which on a log is compacted."));
+                    .note("Share of not yet compacted bytes at which a log is compacted."));
     public static final Setting<List<String>> CLEANUP_POLICY =
             TABLE.add(ofList("cleanup.policy", "delete").items("compact", "delete")
                     .note("What happens to old segments: `delete`, `compact`, both, or nothing."));
@@ -79,13 +79,13 @@ public final class TopicSettings {
                             + "producer chose."));
     public static final Setting<Integer> COMPRESSION_GZIP_LEVEL =
             TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_GZIP_LEVEL.key(), -1).limit(new Limit.RangeOr(1, 9, -1))
-                    .note("Effort of gzip if the topic is compressed with it."));
+                    .note("Compression level of gzip if the topic is compressed with it."));
     public static final Setting<Integer> COMPRESSION_LZ4_LEVEL =
             TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_LZ4_LEVEL.key(), 9).between(1, 17)
-                    .note("Effort of lz4 if the topic is compressed with it."));
+                    .note("Compression level of lz4 if the topic is compressed with it."));
     public static final Setting<Integer> COMPRESSION_ZSTD_LEVEL =
             TABLE.add(ofInt(BrokerLogSettings.COMPRESSION_ZSTD_LEVEL.key(), 3).between(-131_072, 22)
-                    .note("Effort of zstd if the topic is compressed with it."));
+                    .note("Compression level of zstd if the topic is compressed with it."));
     public static final Setting<Boolean> PREALLOCATE =
             TABLE.add(ofBoolean("preallocate", false)
                     .note("Whether a new segment takes its full size on disk at once."));
@@ -102,11 +102,11 @@ public final class TopicSettings {
     public static final Setting<List<String>> LEADER_REPLICATION_THROTTLED_REPLICAS =
             TABLE.add(ofList(ThrottledReplicas.LEADER.key)
                     .limit(ThrottledReplicas.LEADER)
-                    .note("Replicas whose leading is throttled, as `partition:broker`, or `*`."));
+                    .note("Replicas that are throttled as leaders, as `partition:broker`, or `*`."));
     public static final Setting<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS =
             TABLE.add(ofList(ThrottledReplicas.FOLLOWER.key)
                     .limit(ThrottledReplicas.FOLLOWER)
-                    .note("Replicas whose following is throttled, as `partition:broker`, or `*`."));
+                    .note("Replicas that are throttled as followers, as `partition:broker`, or `*`."));
     public static final Setting<Boolean> REMOTE_STORAGE_ENABLE =
             TABLE.add(ofBoolean("remote.storage.enable", false)
                     .note("Whether the topic is tiered."));
@@ -120,10 +120,10 @@ public final class TopicSettings {
                             + "`retention.bytes`."));
     public static final Setting<Boolean> REMOTE_LOG_COPY_DISABLE =
             TABLE.add(ofBoolean("remote.log.copy.disable", false)
-                    .note("Whether a tiered topic stops copying to the remote tier."));
+                    .note("Whether a tiered topic stops copying to remote storage."));
     public static final Setting<Boolean> REMOTE_LOG_DELETE_ON_DISABLE =
             TABLE.add(ofBoolean("remote.log.delete.on.disable", false)
-                    .note("Whether tiered data goes when tiering is switched off."));
+                    .note("Whether remote data is deleted when tiering is turned off."));
     public static final Setting<Integer> INTERNAL_SEGMENT_BYTES =
             TABLE.add(ofInt("internal.segment.bytes").internal()
                     .note("Segment size without a lower bound, for tests."));
@@ -133,20 +133,20 @@ public final class TopicSettings {
     public static final Setting<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES =
             TABLE.add(ofInt(BrokerLogSettings.MAX_DECOMPRESSED_MESSAGE_BYTES.key(), 2_147_483_639)
                     .between(1, 2_147_483_639)
-                    .note("Largest record that is accepted, as unpacked."));
+                    .note("Largest record that is accepted, after decompression."));
     public static final Setting<Long> REMOTE_COPY_LAG_BYTES =
             TABLE.add(ofLong("remote.copy.lag.bytes", -1).atLeast(-1)
-                    .note("Newest bytes that are not copied to the remote tier yet; -1 "
-                            + "means as little as can be."));
+                    .note("Newest bytes that are not copied to remote storage yet; -1 means as little as can be."));
     public static final Setting<Long> REMOTE_COPY_LAG_MS =
             TABLE.add(ofLong("remote.copy.lag.ms", 0).atLeast(-1)
-                    .note("How old a closed segment is when it is copied to the remote tier."));
+                    .note("How old a closed segment is when it is copied to remote storage."));
 
     /// Ours: when a batch counts as written. Hidden from listings unless set or asked for.
     public static final Setting<String> MOLDAU_DURABILITY =
             TABLE.add(ofString(BrokerSettings.MOLDAU_DURABILITY.key(), "replicated")
                     .oneOf("replicated", "fsync").internal()
-                    .note("Whether a batch counts once it is on its replicas or once on disk."));
+                    .note("Whether `acks=all` waits until the in-sync replicas have a batch in memory (`replicated`) "
+                            + "or have flushed it to disk (`fsync`)."));
 
     /// Ours: Apache Kafka refuses to tier a compacted topic, and so do we unless it is asked for.
     public static final Setting<Boolean> MOLDAU_REMOTE_COMPACT =
@@ -156,7 +156,7 @@ public final class TopicSettings {
     /// Ours: see `moldau.broker.api.SchemaGate`.
     public static final Setting<List<String>> MOLDAU_SCHEMA_REQUIRED =
             TABLE.add(ofList("moldau.schema.required").items("key", "value").internal()
-                    .note("What of a record must name a schema that the registry has: key, value, or both."));
+                    .note("Which parts of a record must carry the id of a registered schema: key, value, or both."));
 
     private TopicSettings() {}
 }

@@ -32,8 +32,7 @@ public final class TransactionSettings {
     public static final Setting<Boolean> TRANSACTION_PARTITION_VERIFICATION_ENABLE =
             TABLE.add(ofBoolean("transaction.partition.verification.enable", true).low()
                     .clusterWide()
-                    .note("Whether a partition asks the coordinator if a transaction really "
-                            + "goes on."));
+                    .note("Whether a partition verifies with the coordinator that a transaction is open."));
     public static final Setting<Integer>
             TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS =
             TABLE.add(ofInt("transaction.remove.expired.transaction.cleanup.interval.ms", 3_600_000)
