@@ -13,12 +13,21 @@ record Notice(Warning warning, boolean isEnd, long atMs) {
         return isEnd ? "Over: " + warning.title() + "." : warning.title() + ". " + warning.detail();
     }
 
+    /// The text for a chat, in which a name that a client chose must stay plain text. Slack reads `<...>` as a link or
+    /// a mention, and has three entities for escaping. Other chats notify people for `@name`, and read `[...](...)` as
+    /// a link: a zero-width space breaks both.
+    private String chatText() {
+        return text().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ")
+                .replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+                .replace("@", "@\u200b").replace("](", "]\u200b(");
+    }
+
     /// As it is sent. Chats show `text`, and pass over the rest.
     byte[] json(String cluster, int sender) {
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), bytes)) {
             json.writeStartObject();
-            json.writeStringProperty("text", text());
+            json.writeStringProperty("text", chatText());
             json.writeStringProperty("event", isEnd ? "end" : "begin");
             json.writeStringProperty("id", warning.id());
             json.writeStringProperty("rule", warning.rule());
