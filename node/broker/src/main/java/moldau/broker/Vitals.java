@@ -141,6 +141,11 @@ public final class Vitals {
         return new Glance(counted, image.await(), partitions, centre.certificateSeconds());
     }
 
+    /// Returns the cluster's metadata as this node knows it, or null if the metadata's event loop does not answer.
+    public ClusterImage image() {
+        return ask(centre::image).await();
+    }
+
     /// What is wrong with this node, in words; empty if it is well.
     public List<String> ailments() {
         var found = new ArrayList<String>();

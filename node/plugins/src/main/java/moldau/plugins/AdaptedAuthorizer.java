@@ -7,7 +7,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.Action;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
@@ -38,11 +41,19 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(AdaptedAuthorizer.class);
     /// After so long it is said that a listener still waits.
     private static final long WAIT_MS = 5_000;
+    /// This many requests of different connections are authorized at the same time. Idle threads end.
+    private static final int THREADS_MAX = 16;
+    private static final int WAITING_MAX = 100_000;
 
     private final Plugin<Authorizer> plugin;
     private final Authorizer authorizer;
     private final NodeSettings node;
     private final Map<String, CompletableFuture<Void>> ready = new ConcurrentHashMap<>();
+    /// Null unless the plug-in brings Apache's classes.
+    private final RequestContexts contexts;
+    private final ExecutorService brokerThreads;
+    /// Controller listeners have their own threads, so that heartbeats and votes do not wait behind clients.
+    private final ExecutorService controllerThreads;
 
     private record Info(
             ClusterResource clusterResource, int brokerId, Collection<Endpoint> endpoints, Endpoint interBrokerEndpoint,
@@ -52,6 +63,10 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         this.plugin = configured.plugin();
         this.authorizer = configured.instance();
         this.node = node;
+        this.contexts = plugin.now("loading Apache Kafka's RequestContext",
+                () -> RequestContexts.of(authorizer.getClass().getClassLoader()), null);
+        this.brokerThreads = plugin.threads("broker", THREADS_MAX, WAITING_MAX);
+        this.controllerThreads = plugin.threads("controller", THREADS_MAX, WAITING_MAX);
     }
 
     /// Controllers' listeners are named as early, for without them there is no cluster that rules could be read from.
@@ -90,38 +105,52 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
 
     @Override
     public Judge judge(Request request) {
-        return new OfRequest(AskingClient.of(request));
+        return new OfRequest(RequestContexts.Facts.of(request, node.interBrokerListener()));
     }
 
-    /// A fetch looks at a topic again for each partition and each time that it wakes: the plug-in is asked once.
+    @Override
+    public CompletableFuture<Boolean> offLoop(Request request, Runnable questions) {
+        var isDone = new CompletableFuture<Boolean>();
+        try {
+            (request.listener().controller() ? controllerThreads : brokerThreads).execute(() -> {
+                if (isDone.isDone()) return;
+                questions.run();
+                isDone.complete(true);
+            });
+        } catch (RejectedExecutionException full) {
+            isDone.complete(false);
+        }
+        return isDone.completeOnTimeout(false, Plugin.PATIENCE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private AuthorizableRequestContext context(RequestContexts.Facts facts) throws ReflectiveOperationException {
+        return contexts == null ? facts.client() : contexts.create(facts);
+    }
+
     private final class OfRequest implements Judge {
-        private final AskingClient client;
-        private final Map<Action, Boolean> known = new ConcurrentHashMap<>();
+        private final RequestContexts.Facts facts;
         /// No connection is accepted before; should a request come all the same, it is denied.
         private final boolean isReady;
 
-        OfRequest(AskingClient client) {
-            this.client = client;
-            this.isReady = readyFor(client.listenerName()).state() == Future.State.SUCCESS;
+        OfRequest(RequestContexts.Facts facts) {
+            this.facts = facts;
+            this.isReady = readyFor(facts.client().listenerName()).state() == Future.State.SUCCESS;
         }
 
         @Override
         public boolean allows(moldau.wire.acl.AclOperation what, moldau.wire.acl.ResourceType type, String name,
                 boolean isNamed) {
-            if (!isReady || name == null) return false;
-            var resource = new ResourcePattern(ResourceType.fromCode(type.code()), name, PatternType.LITERAL);
-            var action = new Action(AclOperation.fromCode(what.code()), resource, 1, isNamed, isNamed);
-            Boolean before = known.get(action);
-            if (before != null) return before;
-            boolean may = isAllowed("authorize", () -> authorizer.authorize(client, List.of(action)).getFirst());
-            known.put(action, may);
-            return may;
+            return isReady && isAllowed("authorize", () -> {
+                var resource = new ResourcePattern(ResourceType.fromCode(type.code()), name, PatternType.LITERAL);
+                var action = new Action(AclOperation.fromCode(what.code()), resource, 1, isNamed, isNamed);
+                return authorizer.authorize(context(facts), List.of(action)).getFirst();
+            });
         }
 
         @Override
         public boolean allowsAny(moldau.wire.acl.AclOperation what, moldau.wire.acl.ResourceType type) {
             return isReady && isAllowed("authorizeByResourceType", () -> authorizer.authorizeByResourceType(
-                    client, AclOperation.fromCode(what.code()), ResourceType.fromCode(type.code())));
+                    context(facts), AclOperation.fromCode(what.code()), ResourceType.fromCode(type.code())));
         }
     }
 
@@ -131,7 +160,8 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
 
     @Override
     public CompletableFuture<Response> administer(Request request, moldau.wire.message.Request question) {
-        var calls = new PluginAcls(plugin, authorizer, AskingClient.of(request));
+        var facts = RequestContexts.Facts.of(request, node.interBrokerListener());
+        var calls = new PluginAcls(plugin, authorizer, () -> context(facts));
         return switch (question) {
             case DescribeAclsRequest it -> calls.describe(it);
             case CreateAclsRequest it -> calls.create(it);

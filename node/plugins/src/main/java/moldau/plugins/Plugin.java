@@ -3,11 +3,14 @@ package moldau.plugins;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -52,6 +55,7 @@ final class Plugin<T> {
     private final AtomicLong failureToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
     private final AtomicLong slownessToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
     private final ThreadPoolExecutor own;
+    private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
     /// @param isTold that it is stuck; only the watch looks at it
     private record Call(String what, long sinceNanos, AtomicBoolean isTold) {
@@ -149,6 +153,16 @@ final class Plugin<T> {
         }
     }
 
+    /// Returns more threads for calls of this plug-in. They start on demand, and end when idle or with [#stop].
+    ExecutorService threads(String purpose, int threadsMax, int waitingMax) {
+        var pool = new ThreadPoolExecutor(threadsMax, threadsMax, 1, TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(waitingMax),
+                Thread.ofPlatform().name("plugin-" + type.getSimpleName() + "-" + purpose + "-", 0).daemon().factory());
+        pool.allowCoreThreadTimeOut(true);
+        pools.add(pool);
+        return pool;
+    }
+
     private <A> A call(String what, Callable<A> code, Function<Throwable, A> failed) {
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
@@ -236,6 +250,7 @@ final class Plugin<T> {
 
     void stop() {
         own.shutdownNow();
+        pools.forEach(ExecutorService::shutdownNow);
     }
 
     private static String words(Throwable thrown) {

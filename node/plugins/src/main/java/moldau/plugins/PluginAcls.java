@@ -32,11 +32,12 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.server.authorizer.AclDeleteResult;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.Authorizer;
 
 /// One request that reads or changes the rules of an authorizer. It runs on the plug-in's own thread, for rules may
 /// be kept far away.
-record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient client) {
+record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<AuthorizableRequestContext> context) {
     private static final Problem FAILED = new Problem(
             Errors.UNKNOWN_SERVER_ERROR, "The authorizer failed or did not answer: the log of the node says more.");
     private static final Problem UNCLEAR = new Problem(
@@ -68,7 +69,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
         Function<Problem, CreateAclsResponse.Creation> row =
                 why -> new CreateAclsResponse.Creation(why.code(), why.message());
         return ask("createAcls", () -> {
-            var results = authorizer.createAcls(client, wanted.stream().filter(Objects::nonNull).toList());
+            var results = authorizer.createAcls(context.call(), wanted.stream().filter(Objects::nonNull).toList());
             return rows(wanted, results, result -> row.apply(problem(result.exception())), row)
                     .thenApply(CreateAclsResponse.DEFAULT::withResults);
         }, why -> CreateAclsResponse.DEFAULT.withResults(Collections.nCopies(wanted.size(), row.apply(why))));
@@ -80,7 +81,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, AskingClient
         Function<Problem, DeleteAclsResponse.Filter> row =
                 why -> new DeleteAclsResponse.Filter(why.code(), why.message(), List.of());
         return ask("deleteAcls", () -> {
-            var results = authorizer.deleteAcls(client, wanted.stream().filter(Objects::nonNull).toList());
+            var results = authorizer.deleteAcls(context.call(), wanted.stream().filter(Objects::nonNull).toList());
             return rows(wanted, results, result -> row.apply(problem(result.exception())).withMatchingAcls(
                     result.aclBindingDeleteResults().stream().map(PluginAcls::deleted).toList()), row)
                     .thenApply(DeleteAclsResponse.DEFAULT::withFilterResults);

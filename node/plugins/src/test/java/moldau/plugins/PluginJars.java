@@ -22,7 +22,7 @@ final class PluginJars {
         Path classes = dir.resolve("classes");
         Path folder = dir.resolve("plugins");
         run("javac", "-proc:none", "-nowarn", "-cp", APACHES, "-d", classes,
-                SOURCES + "House.java", SOURCES + "Teams.java", SOURCES + "Heir.java");
+                SOURCES + "House.java", SOURCES + "Teams.java", SOURCES + "Heir.java", SOURCES + "Agent.java");
         Files.createDirectories(folder.resolve("teams"));
         Files.copy(APACHES, Files.createDirectories(folder.resolve("heir")).resolve("kafka-clients.jar"));
         run("jar", "cf", folder.resolve("house.jar"), "-C", classes, "acme/house");

@@ -3,6 +3,7 @@ package moldau.plugins;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import moldau.base.Endpoint;
 import moldau.base.metrics.Reading;
 import moldau.broker.config.NodeSettings;
@@ -50,6 +53,7 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
@@ -309,7 +313,7 @@ class PluginsTest {
 
     @Test
     @Tag("long")
-    void aPlugInThatHoldsALoopMakesItsNodeUnwell() throws Exception {
+    void aPlugInThatHangsMakesItsNodeUnhealthy() throws Exception {
         CompletableFuture<Void> release = gate("acme.release");
         try (Admin alice = Admin.create(as("red-alice"))) {
             alice.describeTopics(List.of("red-hangs"));
@@ -348,6 +352,52 @@ class PluginsTest {
                 "super.users", "User:heir-of-ANONYMOUS"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()))) {
             create(admin, "mine", 1).get();
+        }
+    }
+
+    @Test
+    void aSlowAuthorizerGetsKafkasContextAndBlocksNoEventLoop() throws Exception {
+        CompletableFuture<Void> entered = gate("acme.entered");
+        CompletableFuture<Void> release = gate("acme.release");
+        try (var lone = Server.startDevelopment(settings("agent", "authorizer.class.name", "acme.heir.Agent",
+                "moldau.loops", "1"));
+                Admin waiting = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers(), "client.id", "me"));
+                Admin other = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()))) {
+            Future<Void> slow = waiting.deleteTopics(List.of("slow")).all();
+            try {
+                entered.get();
+                assertEquals("/127.0.0.1 me DELETE_TOPICS PLAINTEXT moldau-java User:ANONYMOUS",
+                        System.getProperty("acme.context"));
+                create(other, "quick", 1).get();
+                create(other, "hidden", 1).get();
+                System.setProperty("acme.denied", "hidden");
+                assertEquals(Set.of("quick"), other.listTopics().names().get());
+                writeAndReadUntilDenied(Map.of("bootstrap.servers", lone.bootstrapServers(), "batch.size", 100));
+                assertFalse(slow.isDone());
+            } finally {
+                release.complete(null);
+            }
+            refused(UnknownTopicOrPartitionException.class, slow);
+            assertNull(System.getProperty("acme.blocked"));
+        }
+    }
+
+    /// Pipelined requests keep their order, and a fetch session is authorized again for each request.
+    private static void writeAndReadUntilDenied(Map<String, Object> settings) {
+        List<String> written = IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            written.forEach(each -> producer.send(new ProducerRecord<>("quick", each)));
+        }
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("quick", 0)));
+            consumer.seek(new TopicPartition("quick", 0), 0);
+            var read = new ArrayList<String>();
+            while (read.size() < written.size()) {
+                consumer.poll(Duration.ofMillis(100)).forEach(each -> read.add(each.value()));
+            }
+            assertEquals(written, read);
+            System.setProperty("acme.denied", "quick");
+            assertThrows(TopicAuthorizationException.class, () -> consumer.poll(Duration.ofMinutes(1)));
         }
     }
 

@@ -7,9 +7,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.client.Refused;
 import moldau.console.api.GroupLag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ final class GroupLagMetrics {
     private final Supplier<GroupLag.Lags> lag;
     private CompletableFuture<GroupLag.Lags> asked;
     private long askedNanos;
+    private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     /// The last answer was late: nobody waits for the next one, and who comes after it has it.
     private volatile boolean isLate;
 
@@ -72,6 +75,7 @@ final class GroupLagMetrics {
     void tell(Readings to) {
         try {
             GroupLag.Lags lags = lags();
+            hasLoggedRefusal.set(false);
             lags.members().forEach((group, count) -> to.value(MEMBERS, count, "consumergroup", group));
             for (GroupLag.Row each : lags.rows()) {
                 String[] tags = {"consumergroup", each.group(), "topic", each.partition().topic(),
@@ -88,7 +92,11 @@ final class GroupLagMetrics {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | CompletionException e) {
-            LOG.debug("The lag of groups is not known", e);
+            if (e.getCause() instanceof Refused refused && !hasLoggedRefusal.getAndSet(true)) {
+                LOG.warn("Consumer lag is missing from the metrics: {}. Check that this node's principal can"
+                        + " authenticate and has ClusterAction on the cluster.", refused.getMessage());
+            }
+            LOG.debug("Consumer lag is unknown", e);
         }
     }
 }

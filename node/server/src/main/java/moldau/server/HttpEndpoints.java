@@ -14,7 +14,9 @@ import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.console.Console;
+import moldau.console.api.AnonymousCallers;
 import moldau.console.api.Apis;
+import moldau.console.api.Callers;
 import moldau.console.api.Cluster;
 import moldau.console.api.GroupLag;
 import moldau.console.api.NodeMemory;
@@ -125,11 +127,11 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
-    static HttpEndpoints start(Node node, NodeWatch watch, NodeRegistry registry) {
+    static HttpEndpoints start(Node node, NodeWatch watch, NodeRegistry registry, Callers callers) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
-        var own = new Cluster(() -> clients.ofNode(node), null);
+        var own = new Cluster(() -> clients.ofOwnWork(node), null);
         parts.add(own);
         boolean isBroker = node.settings().isBroker();
         var monitoring = new MonitoringRoutes(node.vitals(), node.settings().nodeId(), watch,
@@ -142,7 +144,7 @@ final class HttpEndpoints implements AutoCloseable {
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
                 if (isBroker && (clients.guarded() != null || clients.open() != null)) {
-                    Console console = console(node, registry, clients, address, mayMove, monitoring, watch.memory(),
+                    Console console = console(node, registry, callers, address, mayMove, monitoring, watch.memory(),
                             parts);
                     parts.addFirst(console);
                     pages = console.address();
@@ -165,19 +167,23 @@ final class HttpEndpoints implements AutoCloseable {
         }
         String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
         if (isBroker && !forSchemas.isEmpty()) {
-            listenForSchemas(address(REGISTRY, forSchemas, false), new Cluster(() -> clients.ofAnybody(node), null),
-                    registry, parts);
+            listenForSchemas(address(REGISTRY, forSchemas, false), anonymous(node, callers), registry, parts);
         }
         return new HttpEndpoints(pages, parts);
     }
 
-    private static void listenForSchemas(URI address, Cluster anybody, NodeRegistry registry,
+    private static AnonymousCallers anonymous(Node node, Callers callers) {
+        var clients = new NodeClients(node.settings());
+        return new AnonymousCallers(callers, address -> new Cluster(() -> clients.ofAnybody(node, address), null));
+    }
+
+    private static void listenForSchemas(URI address, AnonymousCallers anybody, NodeRegistry registry,
             List<AutoCloseable> parts) {
         parts.add(anybody);
         try {
             HttpListener listener = HttpListener.start(address.getHost(),
                     address.getPort() < 0 ? REGISTRY_PORT : address.getPort(), false,
-                    new RegistryRoutes(_ -> registry.as(anybody)).answerAlone());
+                    new RegistryRoutes(call -> anybody.registry(call, registry::as)).answerAlone());
             parts.addFirst(listener);
             LOG.info("The schema registry is at {}", listener.address());
         } catch (IOException e) {
@@ -185,8 +191,9 @@ final class HttpEndpoints implements AutoCloseable {
         }
     }
 
-    private static Console console(Node node, NodeRegistry registry, NodeClients clients, URI address, boolean mayMove,
+    private static Console console(Node node, NodeRegistry registry, Callers callers, URI address, boolean mayMove,
             MonitoringRoutes monitoring, NodeMemory memory, List<AutoCloseable> parts) throws IOException {
+        var clients = new NodeClients(node.settings());
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
         Function<Cluster, Routes> apis = cluster -> Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse,
                 memory);
@@ -195,15 +202,17 @@ final class HttpEndpoints implements AutoCloseable {
         Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;
         var place = new HttpListener.Place(address.getHost(), port(address), mayMove, tls);
         if (asks) {
-            var sessions = new Sessions((user, password) -> clients.ofUser(node, user, password), apis);
+            var sessions = new Sessions((user, password, from) -> clients.ofUser(node, user, password, from),
+                    callers, apis);
             Routes routes = new RegistryRoutes(call -> registry.as(sessions.caller(call))).answerOn(new Routes());
             if (isHere(address)) monitoring.answerOn(routes);
-            else monitoring.answerHealth(routes);
+            else monitoring.answerStatusOnly(routes);
             return Console.start(place, sessions.answerOn(routes), sessions);
         }
-        var cluster = new Cluster(() -> clients.ofAnybody(node), null);
-        parts.add(cluster);
-        Routes routes = new RegistryRoutes(_ -> registry.as(cluster)).answerOn(apis.apply(cluster));
+        AnonymousCallers anybody = anonymous(node, callers);
+        parts.add(anybody);
+        Routes routes = new RegistryRoutes(call -> anybody.registry(call, registry::as))
+                .answerOn(anybody.answerOn(new Routes(), apis));
         return Console.start(place, monitoring.answerOn(routes), null);
     }
 

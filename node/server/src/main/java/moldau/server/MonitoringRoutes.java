@@ -37,13 +37,20 @@ final class MonitoringRoutes {
 
     /// For pages of this node only, as everything beside it.
     Routes answerOn(Routes routes) {
-        return answerHealth(routes.get("/metrics", this::metrics));
+        return routes.get("/metrics", this::metrics).get("/health", said(vitals::ailments, "well"))
+                .get("/ready", said(vitals::hindrances, "ready"));
     }
 
-    /// Where names of topics and groups are for users only.
-    Routes answerHealth(Routes routes) {
-        return routes.get("/health", said(vitals::ailments, "well"))
-                .get("/ready", said(vitals::hindrances, "ready"));
+    /// For a console that other machines reach. These routes require no authentication, so they do not show the
+    /// reasons for a failure, which can name directories.
+    Routes answerStatusOnly(Routes routes) {
+        return routes.get("/health", said(() -> hidden(vitals.ailments(), "unhealthy"), "well"))
+                .get("/ready", said(() -> hidden(vitals.hindrances(), "not ready"), "ready"));
+    }
+
+    private static List<String> hidden(List<String> reasons, String state) {
+        return reasons.isEmpty() ? reasons : List.of("The node is " + state + ". For the reasons, see the node's log,"
+                + " or request this path at the address in moldau.metrics.listeners.");
     }
 
     /// For everybody who reaches it, under whatever name.

@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.broker.Node;
+import moldau.broker.access.NodePass;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
@@ -22,7 +24,11 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.connection.BoundListener;
 import moldau.client.config.AdminSettings;
+import moldau.client.net.Links;
+import moldau.console.api.Callers;
 import moldau.console.api.Cluster;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
 import moldau.wire.sasl.JaasFile;
@@ -102,6 +108,29 @@ final class NodeClients {
         return null;
     }
 
+    /// As [#ofNode], for the node's own work, which needs no ACL beyond `ClusterAction`.
+    Map<String, String> ofOwnWork(Node node) {
+        return withPass(ofNode(node), node, NodePass::forSelf);
+    }
+
+    private static Map<String, String> forCaller(Map<String, String> connection, Node node, String address) {
+        if (address.equals(Callers.THIS_MACHINE)) return withoutKey(connection);
+        return withPass(withoutKey(connection), node, self -> NodePass.forCaller(self, address));
+    }
+
+    /// @return null before the node is ready and registered
+    private static Map<String, String> withPass(
+            Map<String, String> connection, Node node, Function<BrokerImage, String> pass) {
+        // Without an authorizer, brokers have no use for a pass.
+        boolean hasAuthorizer = !node.settings().settings().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
+        if (connection == null || !hasAuthorizer) return connection;
+        ClusterImage image = node.vitals().image();
+        BrokerImage self = image == null ? null : image.broker(node.settings().nodeId());
+        if (self == null) return null;
+        connection.put(Links.NODE_PASS, pass.apply(self));
+        return connection;
+    }
+
     private static boolean isSasl(Listener listener) {
         return listener.protocol() == SecurityProtocol.SASL_SSL
                 || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
@@ -124,19 +153,19 @@ final class NodeClients {
     }
 
     /// As nobody in particular; null before the node is ready.
-    Map<String, String> ofAnybody(Node node) {
-        return withoutKey(to(open(), node));
+    Map<String, String> ofAnybody(Node node, String address) {
+        return forCaller(to(open(), node), node, address);
     }
 
     /// As a user, by each mechanism that the password may be meant for.
-    List<Cluster> ofUser(Node node, String user, String password) {
+    List<Cluster> ofUser(Node node, String user, String password, String address) {
         Listener listener = guarded();
         var ways = new ArrayList<Cluster>();
         for (String mechanism : mechanisms(listener)) {
             String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain." : "scram.")
                     + Credentials.module(mechanism);
             ways.add(new Cluster(() -> {
-                Map<String, String> connection = withoutKey(to(listener, node));
+                Map<String, String> connection = forCaller(to(listener, node), node, address);
                 if (connection == null) return null;
                 connection.put("sasl.mechanism", mechanism);
                 connection.put("sasl.jaas.config", jaas(module, Map.of("username", user, "password", password)));

@@ -42,7 +42,7 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     private synchronized Admin admin() {
         if (isClosed) throw new Unreachable("the node is stopping");
         if (admin != null) return admin;
-        Map<String, String> own = new NodeClients(node.settings()).ofNode(node);
+        Map<String, String> own = new NodeClients(node.settings()).ofOwnWork(node);
         if (own == null) throw new Unreachable("the node is starting");
         var settings = new HashMap<>(own);
         settings.putAll(Map.of("client.id", "registry", "request.timeout.ms", PATIENCE_MS,

@@ -125,8 +125,9 @@ public final class Server implements AutoCloseable {
 
     private synchronized void openEndpoints() {
         if (endpoints != null || isClosed) return;
-        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofNode(node)).start();
-        endpoints = HttpEndpoints.start(node, watch, registry);
+        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofOwnWork(node)).start();
+        endpoints = HttpEndpoints.start(node, watch, registry,
+                new CallerAddresses(node, folder.plugins().authorizer() != null));
     }
 
     public Node node() {

@@ -24,6 +24,7 @@ import moldau.wire.message.ResponseHeader;
 /// field are ignored, as Apache Kafka's client ignores them. One thread.
 public final class Correspondence {
     private final String clientId;
+    private String nodePass;
     private final WireReader reader = new WireReader();
     private int lastId = -1;
 
@@ -49,6 +50,12 @@ public final class Correspondence {
         this.ids = new int[unansweredMax];
     }
 
+    /// Has every ApiVersions request carry a node's pass; null for none.
+    Correspondence presenting(String pass) {
+        nodePass = pass;
+        return this;
+    }
+
     /// Writes `request` as one frame and expects its answer.
     ///
     /// @param version one both ends know
@@ -70,8 +77,14 @@ public final class Correspondence {
     public int tell(WireWriter out, Api api, int version, Request request) {
         lastId = lastId + 1 & Integer.MAX_VALUE;
         int frame = out.beginFrame();
-        new RequestHeader(api.key(), (short) version, lastId, clientId)
-            .write(out, api.requestHeaderVersion(version));
+        var header = new RequestHeader(api.key(), (short) version, lastId, clientId);
+        if (nodePass != null && api == Api.API_VERSIONS && api.isFlexible(version)) {
+            // Version 2 of the header is version 1 followed by the tagged fields.
+            header.write(out, 1);
+            NodePassTag.write(out, nodePass);
+        } else {
+            header.write(out, api.requestHeaderVersion(version));
+        }
         request.write(out, version);
         out.endFrame(frame);
         return lastId;

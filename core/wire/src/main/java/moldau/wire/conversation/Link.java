@@ -207,7 +207,8 @@ public final class Link {
         /// that does not read holds up who asks, and when the connection breaks it is known what has not left.
         Asked leaving;
         private int leavingVersion;
-        private final Correspondence correspondence = new Correspondence(way.clientId(), UNANSWERED_MAX);
+        private final Correspondence correspondence =
+                new Correspondence(way.clientId(), UNANSWERED_MAX).presenting(manner.nodePass());
         private final FrameReader frames = new FrameReader(loop.buffers(), manner.answerBytesMax(), this);
         /// Stands in for the reader above where answers are kept; else null.
         private final KeptFrames kept =

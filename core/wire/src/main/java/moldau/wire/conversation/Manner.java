@@ -32,6 +32,11 @@ public interface Manner {
         return new byte[bytes];
     }
 
+    /// The pass that a client inside a node presents to brokers; null for every other program.
+    default String nodePass() {
+        return null;
+    }
+
     /// What a node says of itself and of the cluster when a connection begins.
     default void greeted(ApiVersionsResponse offer) {}
 

@@ -8,8 +8,9 @@ import moldau.wire.message.ApiVersionsResponse;
 /// How a client treats brokers: as patiently as its settings say.
 ///
 /// @param greeting hears what a broker says of itself and of the cluster
+/// @param nodePass null unless the client runs inside a node
 record ClientManner(Patience patience, Random random, LinkTally tally, SpareArrays spares,
-        Consumer<ApiVersionsResponse> greeting) implements Manner {
+        Consumer<ApiVersionsResponse> greeting, String nodePass) implements Manner {
     private static final int ANSWER_BYTES_MAX = 1 << 30;
 
     @Override

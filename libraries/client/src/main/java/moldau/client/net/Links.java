@@ -42,6 +42,9 @@ import moldau.wire.message.SyncGroupRequest;
 /// All connections of one client, and the way to the right broker. Callable from any thread; answers
 /// complete on the client's loop, so what follows from them must not block there.
 public final class Links implements AutoCloseable {
+    /// The key under which a node hands its pass to the clients in its own process. It is not a setting for users.
+    public static final String NODE_PASS = "moldau.internal.node.pass";
+
     private static final long RETRY_MS = 50;
     /// A client whose calls are not to wait at all has to wait for its own loop to let go.
     private static final long CLOSE_MS_LEAST = 30_000;
@@ -64,6 +67,7 @@ public final class Links implements AutoCloseable {
     private final SpareArrays spares = new SpareArrays();
     private final Security security = new Security();
     private Network network;
+    private String nodePass;
     private volatile MetadataResponse brokers;
     /// What a broker last said of the cluster's features.
     private volatile ApiVersionsResponse greeting = ApiVersionsResponse.DEFAULT;
@@ -126,6 +130,7 @@ public final class Links implements AutoCloseable {
         Links links = new Links(world, lent == null, bootstrap, toControllers, clientId, timeoutMs);
         links.requestTimeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         links.patience = Patience.of(settings);
+        links.nodePass = settings.given().get(NODE_PASS);
         try {
             links.network = links.security.network(world, settings);
         } catch (RuntimeException e) {
@@ -297,7 +302,7 @@ public final class Links implements AutoCloseable {
     private Link link(Endpoint at, String way) {
         return links.computeIfAbsent(at + way, _ -> new Link(
                 new Link.Way(network, loop, world.clock(), clientId, requestTimeoutMs),
-                new ClientManner(patience, world.random(), tally, spares, this::greeted), at));
+                new ClientManner(patience, world.random(), tally, spares, this::greeted, nodePass), at));
     }
 
     private void greeted(ApiVersionsResponse answer) {

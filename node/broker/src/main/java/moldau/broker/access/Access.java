@@ -30,12 +30,33 @@ public final class Access {
     private List<String> refusals;
     private int refused;
 
-    public Access(ClusterImage image, Policy policy, Request request) {
+    /// @param decisions of the authorizer plug-in; null without one
+    public Access(ClusterImage image, Policy policy, Request request, PluginDecisions decisions) {
         this.image = image;
         this.policy = policy;
         this.whom = new Whom(request.principal().toString(), request.host());
         this.request = request;
-        this.judge = policy.judge(image, request, whom);
+        this.judge = widened(decisions != null ? decisions : policy.judge(image, whom));
+    }
+
+    private Judge widened(Judge usual) {
+        return request.isOfNode() ? new NodeJudge(usual) : usual;
+    }
+
+    /// Whether a node's own client asks, and its principal has `ClusterAction`.
+    public boolean isNode() {
+        return judge instanceof NodeJudge node && node.hasClusterAction();
+    }
+
+    /// Whether a broker asks a controller in its own name, as it does to create internal topics. The broker could
+    /// ask in any other name by using an Envelope, so it gains nothing from being trusted here.
+    boolean isBrokerAtController() {
+        return isAtController() && !request.isEnclosed() && sees(AclOperation.CLUSTER_ACTION);
+    }
+
+    /// Asks whether the topic may be read, so that the decision is known when a handler needs it.
+    void foresee(Uuid topicId) {
+        if (image.topic(topicId) instanceof TopicImage topic) readable().mayRead(image, topic.name());
     }
 
     /// Whether there is nothing that the asker may not do.
@@ -53,7 +74,8 @@ public final class Access {
         if (policy.plugin() != null) {
             return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
         }
-        return (now, topic) -> policy.rules(now).allows(whom, AclOperation.READ, ResourceType.TOPIC, topic);
+        return (now, topic) ->
+                widened(policy.judge(now, whom)).allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
     }
 
     /// Whether the asker may make a topic, by a right to the cluster or to its name.

@@ -4,7 +4,6 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
-import moldau.broker.connection.Request;
 import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
 import moldau.state.access.Authorizer;
@@ -38,11 +37,8 @@ public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer pl
         }
     }
 
-    Judge judge(ClusterImage image, Request request, Whom whom) {
-        return plugin != null ? plugin.judge(request) : new ByRules(rules(image), whom);
-    }
-
-    Authorizer rules(ClusterImage image) {
-        return new Authorizer(image.acls(), superUsers, isOpen);
+    /// Returns the judge that decides by the ACLs of this image.
+    Judge judge(ClusterImage image, Whom whom) {
+        return new ByRules(new Authorizer(image.acls(), superUsers, isOpen), whom);
     }
 }

@@ -118,7 +118,7 @@ final class TopicScreens {
 
     static Screened create(Access access, CreateTopicsRequest question) {
         var refused = new ArrayList<CreateTopicsResponse.Topic>(0);
-        boolean mayAll = access.sees(AclOperation.CREATE);
+        boolean mayAll = access.sees(AclOperation.CREATE) || access.isBrokerAtController();
         var rest = Access.sift(question.topics(),
                 topic -> mayAll || access.mayTopic(AclOperation.CREATE, topic.name()),
                 topic -> CreateTopicsResponse.Topic.DEFAULT.withName(topic.name()).withErrorCode(REFUSED)

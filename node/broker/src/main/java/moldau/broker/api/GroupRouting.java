@@ -65,6 +65,6 @@ final class GroupRouting {
     }
 
     private static Client client(Request request) {
-        return new Client(request.clientId(), "/" + request.peer().host(), request.version());
+        return new Client(request.clientId(), "/" + request.host(), request.version());
     }
 }

@@ -4,10 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.access.Access;
+import moldau.broker.access.NodePass;
+import moldau.broker.access.PluginConnection;
+import moldau.broker.access.PluginDecisions;
 import moldau.broker.access.Policy;
 import moldau.broker.access.Rights;
 import moldau.broker.access.Screened;
@@ -46,31 +50,75 @@ final class Guarded implements Handler {
         var guarded = new EnumMap<Api, Handler>(Api.class);
         table.forEach((api, handler) -> guarded.put(api, Rights.of(api) instanceof Rights.Right.None
                 ? handler : new Guarded(api, handler, policy, images)));
+        guarded.computeIfPresent(Api.API_VERSIONS, (_, versions) -> (request, responder) -> {
+            String pass = request.nodePass();
+            if (pass != null) NodePass.apply(pass, images.apply(request.loop()), request.client());
+            versions.handle(request, responder);
+        });
         return guarded;
     }
 
     @Override
     public void handle(Request request, Responder responder) {
         ClusterImage image = images.apply(request.loop());
-        var access = new Access(image, policy, request);
-        if (access.isUnbounded()) {
-            handler.handle(request, responder);
+        if (policy.plugin() != null) {
+            handleWithPlugin(image, request, responder);
             return;
         }
+        var access = new Access(image, policy, request, null);
+        if (access.isUnbounded()) handler.handle(request, responder);
+        else proceed(screen(access, read(request)), request, responder, null);
+    }
+
+    /// The request is postponed and screened again until the plug-in has made all decisions that it needs.
+    private void handleWithPlugin(ClusterImage image, Request request, Responder responder) {
+        PluginConnection connection = PluginConnection.of(request);
+        PluginDecisions decisions = connection.decisions(policy.plugin(), request);
         moldau.wire.message.Request question = read(request);
-        Screened screened = Rights.screen(right, access, question);
-        access.audit();
+        Verdict verdict = decisions.attempt(() -> {
+            Verdict result = screen(new Access(image, policy, request, decisions), question);
+            if (result.screened.refusal() == null) connection.foresee(result.access, question);
+            return result;
+        });
+        if (verdict == null) decisions.obtain(responder, request.client().postpone());
+        else proceed(verdict, request, responder, decisions);
+    }
+
+    /// @param asksAsNode whether the node creates a topic for itself
+    private record Verdict(
+            Access access, moldau.wire.message.Request question, Screened screened, boolean asksAsNode) {}
+
+    private Verdict screen(Access access, moldau.wire.message.Request question) {
+        return new Verdict(access, question, Rights.screen(right, access, question),
+                api == Api.CREATE_TOPICS && access.isNode());
+    }
+
+    /// @param decisions null without a plug-in
+    private void proceed(Verdict verdict, Request request, Responder responder, PluginDecisions decisions) {
+        Screened screened = verdict.screened;
+        verdict.access.audit();
+        if (verdict.asksAsNode) request.askAsNode();
         if (screened.refusal() != null) {
-            refuse(question, screened.refusal(), responder);
+            refuse(verdict.question, screened.refusal(), responder);
         } else if (screened.completed() == null) {
-            if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
-                request.readingOnly(access.readable());
-            }
-            if (api == Api.STREAMS_GROUP_HEARTBEAT) request.creatingOnly(access::mayCreate);
+            limit(request, verdict.access, decisions == null ? null : PluginConnection.of(request));
             handler.handle(request, responder);
         } else {
             handler.handle(request.with(bytes(screened.question(), request.version())),
-                    new Completing(request, responder, screened.completed()));
+                    new Completing(request, responder, screened.completed(), decisions));
+        }
+    }
+
+    /// Hands on the checks for topics that only the handler knows.
+    ///
+    /// @param connection null without a plug-in
+    private void limit(Request request, Access access, PluginConnection connection) {
+        if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
+            Request.Readable readable = access.readable();
+            request.readingOnly(connection == null ? readable : connection.remembering(api, readable));
+        } else if (api == Api.STREAMS_GROUP_HEARTBEAT) {
+            Predicate<String> creatable = access::mayCreate;
+            request.creatingOnly(connection == null ? creatable : connection.rememberingCreations(creatable));
         }
     }
 
@@ -99,8 +147,11 @@ final class Guarded implements Handler {
         private final Request request;
         private final Responder outer;
         private final UnaryOperator<Response> completed;
+        /// Null without a plug-in.
+        private final PluginDecisions decisions;
 
-        Completing(Request request, Responder outer, UnaryOperator<Response> completed) {
+        Completing(Request request, Responder outer, UnaryOperator<Response> completed, PluginDecisions decisions) {
+            this.decisions = decisions;
             this.request = request;
             this.outer = outer;
             this.completed = completed;
@@ -111,7 +162,14 @@ final class Guarded implements Handler {
             var out = new WireWriter().begin();
             body.write(out, request.version());
             var in = new WireReader(ByteBuffer.wrap(out.toBytes()));
-            outer.send(completed.apply(request.api().readResponse(in, request.version()))::write);
+            complete(request.api().readResponse(in, request.version()));
+        }
+
+        private void complete(Response answer) {
+            Response whole = decisions == null ? completed.apply(answer)
+                    : decisions.attempt(() -> completed.apply(answer));
+            if (whole != null) outer.send(whole::write);
+            else decisions.obtain(outer, () -> complete(answer));
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import moldau.base.Buffers;
 import moldau.base.Clock;
@@ -58,15 +59,26 @@ public final class ClientConnection implements Connection.Events {
     private Bill paying;
     private long payingSinceNanos;
     private boolean isReading;
+    /// The address that ACLs are checked against.
+    private String host;
+    private boolean isOfNode;
+    private long requestNumber;
+    /// The request at the head of the kept bytes, which will be handled again; usually null.
+    private Postponed postponed;
+    private boolean isPostponing;
+    private Object attachment;
+
+    private record Postponed(Request request, PendingResponse response, int headerBytes) {}
 
     /// What the client said it is, in ApiVersions (KIP-511).
     public record Software(String name, String version) {
-        static final Software UNKNOWN = new Software("unknown", "unknown");
+        public static final Software UNKNOWN = new Software("unknown", "unknown");
     }
 
     ClientConnection(BoundListener listener, Endpoint peer, ClientConnections all, Buffers buffers, Clock clock) {
         this.listener = listener;
         this.peer = peer;
+        this.host = peer.host();
         this.all = all;
         this.clock = clock;
         this.login = listener.authentication().login(this);
@@ -90,6 +102,48 @@ public final class ClientConnection implements Connection.Events {
 
     public Endpoint peer() {
         return peer;
+    }
+
+    String host() {
+        return host;
+    }
+
+    /// A broker has confirmed that this client works for a caller at another address.
+    public void worksFor(String address) {
+        host = address;
+    }
+
+    /// A broker has confirmed that this client does the broker's own work.
+    public void worksForNode() {
+        isOfNode = true;
+    }
+
+    boolean isOfNode() {
+        return isOfNode;
+    }
+
+    /// Counts the requests of this connection. A postponed request counts once.
+    public long requestNumber() {
+        return requestNumber;
+    }
+
+    /// Returns the one object that another package keeps for the life of this connection.
+    public <T> T attachment(Class<T> type, Supplier<T> first) {
+        if (attachment == null) attachment = first.get();
+        return type.cast(attachment);
+    }
+
+    /// Leaves the request that is being handled in the read buffer, and starts no later request. The handler must not
+    /// have changed anything yet.
+    ///
+    /// @return a task that has the request handled again, to be run later on this connection's event loop
+    public Task postpone() {
+        assert isReading && !isPostponing : "only a handler postpones its request";
+        isPostponing = true;
+        return () -> {
+            isPostponing = false;
+            resume();
+        };
     }
 
     BoundListener listener() {
@@ -319,6 +373,7 @@ public final class ClientConnection implements Connection.Events {
     /// Offered one whole frame; takes it unless an earlier request must be answered first.
     private boolean take(ByteBuffer frame) {
         if (closed || closing) return false;
+        if (postponed != null) return takeAgain(frame);
         boolean isBare = login != null && login.awaitsBareProof();
         heldBack = mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
         if (heldBack) return false;
@@ -335,9 +390,30 @@ public final class ClientConnection implements Connection.Events {
         var mine = new PendingResponse(request, all, clock);
         owed.addLast(mine);
         if (mine.holdsOthers()) othersOwed++;
-        if (login == null) all.apis().handle(request, mine);
-        else guard(request, mine);
-        mine.meters().came(request.version(), request.arrivedNanos() - lastActiveNanos);
+        requestNumber++;
+        return handle(request, mine, bytes - FrameReader.SIZE_BYTES - frame.remaining());
+    }
+
+    private boolean takeAgain(ByteBuffer frame) {
+        heldBack = isPostponing;
+        if (heldBack) return false;
+        Postponed it = postponed;
+        postponed = null;
+        it.request.body(frame.position(frame.position() + it.headerBytes));
+        if (it.request.bill() != paying) payFrom(clock.nowNanos(), it.request.bill());
+        return handle(it.request, it.response, it.headerBytes);
+    }
+
+    /// @return false if the handler has postponed the request
+    private boolean handle(Request request, PendingResponse response, int headerBytes) {
+        if (login == null) all.apis().handle(request, response);
+        else guard(request, response);
+        if (isPostponing) {
+            postponed = new Postponed(request, response, headerBytes);
+            heldBack = true;
+            return false;
+        }
+        response.meters().came(request.version(), Math.max(0, request.arrivedNanos() - lastActiveNanos));
         return true;
     }
 

@@ -17,7 +17,7 @@ public final class Request {
     private final short version;
     private final int correlationId;
     private final String clientId;
-    private final ByteBuffer body;
+    private ByteBuffer body;
     private final long arrivedNanos;
     /// On whose behalf a broker asks; null: on that of who connected.
     private final Asker passedOn;
@@ -25,6 +25,8 @@ public final class Request {
     private Predicate<String> creatable = _ -> true;
     private boolean byFollower;
     private Bill bill;
+    private String nodePass;
+    private boolean asksAsNode;
 
     Request(
             ClientConnection client, Api api, short version, int correlationId, String clientId,
@@ -49,7 +51,37 @@ public final class Request {
     public Request with(ByteBuffer body) {
         var rest = new Request(client, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
         rest.bill = bill;
+        rest.asksAsNode = asksAsNode;
         return rest;
+    }
+
+    /// The body of a postponed request has moved to these bytes.
+    void body(ByteBuffer moved) {
+        body = moved;
+    }
+
+    void nodePass(String pass) {
+        nodePass = pass;
+    }
+
+    /// The node pass in the header of an ApiVersions request, not yet verified; usually null.
+    public String nodePass() {
+        return nodePass;
+    }
+
+    /// Whether the client has presented a valid pass for a node's own work.
+    public boolean isOfNode() {
+        return passedOn == null && client.isOfNode();
+    }
+
+    /// Whether a broker has forwarded this request in an Envelope.
+    public boolean isEnclosed() {
+        return passedOn != null;
+    }
+
+    /// This broker will ask the controller in its own name. Called before the request is handled.
+    public void askAsNode() {
+        asksAsNode = true;
     }
 
     void bill(Bill bill) {
@@ -111,11 +143,12 @@ public final class Request {
 
     /// The address that [#principal] asks from, as sockets write it.
     public String host() {
-        return passedOn != null ? passedOn.host() : peer().host();
+        return passedOn != null ? passedOn.host() : client.host();
     }
 
     /// Who asks, for the controller.
     public Asker asker() {
+        if (asksAsNode) return Asker.SELF;
         return passedOn != null ? passedOn : new Asker(principal(), host(), clientId, listener().controller());
     }
 

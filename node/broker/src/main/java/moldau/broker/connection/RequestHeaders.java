@@ -3,6 +3,7 @@ package moldau.broker.connection;
 import java.nio.ByteBuffer;
 import moldau.base.fault.Malformed;
 import moldau.wire.WireReader;
+import moldau.wire.conversation.NodePassTag;
 import moldau.wire.message.Api;
 
 /// Reads request headers, versions 1 and 2.
@@ -32,9 +33,15 @@ final class RequestHeaders {
             throw new Malformed(api + " has no version " + version + " here");
         }
         String clientId = in.stringOrNull(false);
-        if (known && api.isFlexible(version)) in.skipTags();
+        String pass = null;
+        if (known && api.isFlexible(version)) {
+            if (api == Api.API_VERSIONS) pass = NodePassTag.read(in);
+            else in.skipTags();
+        }
         frame.position(in.position());
-        return new Request(
+        var request = new Request(
                 from, api, version, correlationId, clientId == null ? "" : clientId, frame, nowNanos);
+        request.nodePass(pass);
+        return request;
     }
 }

@@ -6,7 +6,13 @@ import moldau.wire.message.Response;
 
 /// Decides who may do what, by rules that it keeps itself. Where it fails, the answer is no. On any loop.
 public interface PluginAuthorizer {
+    /// Does not block, but the methods of the judge do: call them from [#offLoop].
     Judge judge(Request request);
+
+    /// Runs questions to a judge on one of the authorizer's threads.
+    ///
+    /// @return completes on any thread: with true when the questions have run, or with false after a limited time
+    CompletableFuture<Boolean> offLoop(Request request, Runnable questions);
 
     /// Answers CreateAcls, DeleteAcls or DescribeAcls, off the loops.
     ///

@@ -14,7 +14,7 @@ public final class Apis {
         var routes = new Routes();
         var views = new Views(cluster);
         new ClusterApi(cluster, views, release, pages, memory).answerOn(routes);
-        new HistoryApi(views, memory).answerOn(routes);
+        new HistoryApi(cluster, views, memory).answerOn(routes);
         var topics = new TopicApi(cluster, views);
         topics.answerOn(routes);
         new SettingApi(cluster, views, topics::forget).answerOn(routes);
@@ -24,7 +24,7 @@ public final class Apis {
         new RecordApi(cluster).answerOn(routes);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
-        pulse.answerOn(routes);
+        pulse.answerOn(routes, cluster);
         return routes;
     }
 }

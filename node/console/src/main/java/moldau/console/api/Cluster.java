@@ -9,6 +9,7 @@ import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.Links;
 import moldau.console.http.Answerer;
 import moldau.console.http.Refusal;
 import moldau.registry.rest.LocalRegistry;
@@ -17,10 +18,15 @@ import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.Errors;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.message.DescribeClusterRequest;
+import moldau.wire.message.DescribeClusterResponse;
 
 /// The cluster as any client sees it. Connects with the first question, so that a console nobody
 /// looks at costs nothing.
 public final class Cluster implements AutoCloseable {
+    static final String NEEDS_DESCRIBE = "You need the Describe permission on the cluster to see this.";
+
     private static final String BROKERS = "bootstrap.servers";
     /// A node that stops does not wait longer for what is still being sent.
     private static final Duration CLOSING = Duration.ofSeconds(2);
@@ -66,6 +72,15 @@ public final class Cluster implements AutoCloseable {
     /// @throws Refused if not
     public void knock() {
         admin().describeCluster();
+    }
+
+    /// Whether the caller has `Describe` on the cluster. Check this before showing anything that the node knows by
+    /// itself, because no broker authorizes that. Blocks.
+    boolean mayDescribe() {
+        Links links = admin().links();
+        var answer = (DescribeClusterResponse) links.await(links.askSomebody(
+                DescribeClusterRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true), links.bootstrap()));
+        return (Math.max(0, answer.clusterAuthorizedOperations()) & 1 << AclOperation.DESCRIBE.code()) != 0;
     }
 
     /// Has records read and written by this registry, and not by one of its own on the cluster's topic.

@@ -55,7 +55,7 @@ final class ClusterApi {
 
     void answerOn(Routes routes) {
         routes.get("/api/summary", Cluster.explained(this::summary))
-                .get("/api/here", this::here)
+                .get("/api/here", Cluster.explained(this::here))
                 .get("/api/cluster", Cluster.explained(this::describe))
                 .get("/api/settings", Cluster.explained(this::settings));
     }
@@ -64,7 +64,8 @@ final class ClusterApi {
     private void here(Call call) throws IOException {
         String typed = System.getenv().getOrDefault("MOLDAU_COMMAND", "");
         String home = System.getenv("MOLDAU_HOME");
-        String command = typed.endsWith("moldau") ? typed : home == null ? "moldau" : home + "/moldau";
+        String path = typed.endsWith("moldau") ? typed : home == null ? "moldau" : home + "/moldau";
+        String command = memory.history() == null || cluster.mayDescribe() ? path : "moldau";
         String bootstrap = cluster.bootstrap();
         call.json(json -> {
             json.writeStartObject();
@@ -95,6 +96,7 @@ final class ClusterApi {
         // A broker that is up speaks for its node.
         topics.brokers().forEach(down::remove);
         topics.away().forEach(each -> down.add(each.brokerId()));
+        boolean showsNode = memory.history() != null && cluster.mayDescribe();
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", topics.atMs());
@@ -130,19 +132,22 @@ final class ClusterApi {
                 json.writeEndObject();
             }
             json.writeEndArray();
-            if (memory.history() != null) json.writeNumberProperty("node", memory.node());
-            warnings(json, groups);
+            if (showsNode) json.writeNumberProperty("node", memory.node());
+            warnings(json, groups, showsNode);
             json.writeEndObject();
         });
     }
 
     /// Of groups only those that who asks may see, and that have not caught up since the node looked.
-    private void warnings(JsonGenerator json, GroupView groups) {
+    ///
+    /// @param showsNode whether the caller may see the other warnings, which name directories and listeners
+    private void warnings(JsonGenerator json, GroupView groups, boolean showsNode) {
         Set<String> behind = groups.groups().stream().filter(each -> each.behindMs() != 0).map(GroupView.Row::name)
                 .collect(Collectors.toSet());
         json.writeArrayPropertyStart("warnings");
         for (Warning each : memory.warnings().get().stream()
-                .filter(it -> !it.isOfGroup() || behind.contains(it.subject())).limit(WARNINGS_MAX).toList()) {
+                .filter(it -> it.isOfGroup() ? behind.contains(it.subject()) : showsNode)
+                .limit(WARNINGS_MAX).toList()) {
             json.writeStartObject();
             json.writeStringProperty("rule", each.rule());
             if (each.isOfGroup()) json.writeStringProperty("group", each.subject());

@@ -16,7 +16,7 @@ import moldau.console.http.Routes;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// What the node remembers, of those topics and groups that who asks is shown in the lists.
+/// What the node remembers, for callers with `Describe` on the cluster, about the topics and groups that they may see.
 ///
 /// ```text
 ///   GET /api/history?last=3600000&topic=orders    how it went with the node, a topic or a group
@@ -42,10 +42,12 @@ final class HistoryApi {
         }
     }
 
+    private final Cluster cluster;
     private final Views views;
     private final NodeMemory memory;
 
-    HistoryApi(Views views, NodeMemory memory) {
+    HistoryApi(Cluster cluster, Views views, NodeMemory memory) {
+        this.cluster = cluster;
         this.views = views;
         this.memory = memory;
     }
@@ -74,6 +76,7 @@ final class HistoryApi {
         if (of.kind() != Measured.Kind.NODE && !shown(of.kind()).contains(of.name())) {
             throw new Refusal(404, "There is no " + (topic != null ? "topic " : "group ") + of.name());
         }
+        if (!cluster.mayDescribe()) throw new Refusal(403, Cluster.NEEDS_DESCRIBE);
         NodeHistory.Course course = history().course(of, asked.fromMs, asked.toMs, POINTS, asked.nowMs);
         call.json(json -> {
             begin(json, course);
@@ -88,6 +91,12 @@ final class HistoryApi {
 
     private void all(Call call) throws IOException {
         Asked asked = Asked.of(call);
+        if (!cluster.mayDescribe()) {
+            call.json(json -> json.writeStartObject().writeStringProperty("denied", Cluster.NEEDS_DESCRIBE)
+                    .writeArrayPropertyStart("topics").writeEndArray()
+                    .writeArrayPropertyStart("groups").writeEndArray().writeEndObject());
+            return;
+        }
         NodeHistory.Course course = history().all(asked.fromMs, asked.toMs, asked.nowMs);
         HistorySample sample = course.samples().getFirst();
         List<Measured> topics = rows(sample, Measured.Kind.TOPIC);

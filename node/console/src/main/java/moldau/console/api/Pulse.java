@@ -39,8 +39,12 @@ public final class Pulse {
         this.node = node;
     }
 
-    void answerOn(Routes routes) {
-        routes.get("/api/pulse", this::tell);
+    void answerOn(Routes routes, Cluster caller) {
+        routes.get("/api/pulse", Cluster.explained(call -> {
+            if (source == null || caller.mayDescribe()) tell(call);
+            else call.json(json -> json.writeStartObject().writeStringProperty("denied", Cluster.NEEDS_DESCRIBE)
+                    .writeArrayPropertyStart("moments").writeEndArray().writeEndObject());
+        }));
     }
 
     private void tell(Call call) throws IOException {

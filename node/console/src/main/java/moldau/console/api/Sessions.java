@@ -8,6 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,8 +37,9 @@ public final class Sessions implements AutoCloseable {
     public interface Entry {
         /// Asks nobody yet.
         ///
+        /// @param address of the caller, as [Callers] gives it
         /// @return one for each way in which the password may be meant
-        List<Cluster> of(String user, String password);
+        List<Cluster> of(String user, String password, String address);
     }
 
     private static final String LOGIN = "login";
@@ -51,14 +54,23 @@ public final class Sessions implements AutoCloseable {
     private static final long TRUST_NANOS = Duration.ofMinutes(1).toNanos();
     private static final String BASIC = "Basic ";
 
+    /// A program authenticates again by itself, so its session ends before a person's session does.
+    private static final Comparator<Session> FIRST_TO_END = Comparator.<Session, Boolean>comparing(
+            each -> !each.isOfProgram).thenComparing((one, other) -> Long.signum(one.usedNanos - other.usedNanos));
+
     private static final class Session {
         final Cluster cluster;
         final Routes routes;
+        /// Brokers authorize the session's connections for this address.
+        final String address;
+        final boolean isOfProgram;
         final long bornNanos = System.nanoTime();
         long usedNanos = bornNanos;
         volatile long provenNanos = bornNanos;
 
-        Session(Cluster cluster, Routes routes) {
+        Session(Cluster cluster, Routes routes, String address, boolean isOfProgram) {
+            this.address = address;
+            this.isOfProgram = isOfProgram;
             this.cluster = cluster;
             this.routes = routes;
         }
@@ -69,6 +81,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     private final Entry entry;
+    private final Callers callers;
     private final Function<Cluster, Routes> apis;
     /// Makes a key of a password that nobody can make who guesses it.
     private final String salt = HttpListener.random();
@@ -76,7 +89,8 @@ public final class Sessions implements AutoCloseable {
     private final Map<String, Session> sessions = new HashMap<>();
 
     /// @param apis what a user is answered
-    public Sessions(Entry entry, Function<Cluster, Routes> apis) {
+    public Sessions(Entry entry, Callers callers, Function<Cluster, Routes> apis) {
+        this.callers = callers;
         this.entry = entry;
         this.apis = apis;
     }
@@ -102,6 +116,7 @@ public final class Sessions implements AutoCloseable {
     private void answer(Call call) throws Exception {
         Session session = find(call);
         if (session == null) throw new Refusal(401, "log in first");
+        callers.checkBrokers(call);
         session.routes.answer(call);
     }
 
@@ -110,9 +125,14 @@ public final class Sessions implements AutoCloseable {
         return "moldau-" + call.port();
     }
 
+    /// A cookie does not carry the permissions of one host to another host: the user has to log in again there.
+    ///
     /// @return null if there is none
     private Session find(Call call) {
-        return find(call.cookie(cookie(call)));
+        Session session = find(call.cookie(cookie(call)));
+        boolean hasMoved = session != null && callers.addressesMatter()
+                && !session.address.equals(callers.address(call));
+        return hasMoved ? null : session;
     }
 
     private Session find(String key) {
@@ -131,23 +151,23 @@ public final class Sessions implements AutoCloseable {
     /// @throws Refusal with 401 if it is nobody
     public Cluster caller(Call call) throws InterruptedException {
         String header = call.header("Authorization");
-        Session session = header == null ? find(call) : ofProgram(header);
+        Session session = header == null ? find(call) : ofProgram(header, callers.sharedAddress(call));
         if (session == null) throw new Refusal(401, "a user and the right password are needed");
         return session.cluster;
     }
 
     /// @return null if the password is not right
-    private Session ofProgram(String header) throws InterruptedException {
+    private Session ofProgram(String header, String address) throws InterruptedException {
         if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) return null;
         String[] both = new String(Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),
                 StandardCharsets.UTF_8).split(":", 2);
         if (both.length < 2 || both[0].isEmpty() || both[1].isEmpty()) return null;
-        String key = digest(salt + header);
+        String key = digest(salt + address + " " + header);
         Session known = find(key);
         if (known != null && System.nanoTime() - known.provenNanos < TRUST_NANOS) return known;
-        Cluster cluster = admit(both[0], both[1]);
+        Cluster cluster = admit(both[0], both[1], address);
         if (cluster == null) return null;
-        Session session = begin(key, new Session(cluster, apis.apply(cluster)));
+        Session session = begin(key, new Session(cluster, apis.apply(cluster), address, true));
         session.provenNanos = System.nanoTime();
         return session;
     }
@@ -162,10 +182,10 @@ public final class Sessions implements AutoCloseable {
     }
 
     /// As [#enter], at a pace at which guessing does not pay.
-    private Cluster admit(String user, String password) throws InterruptedException {
+    private Cluster admit(String user, String password, String address) throws InterruptedException {
         if (!places.tryAcquire(10, TimeUnit.SECONDS)) throw new Refusal(503, "too many log in just now: try again");
         try {
-            Cluster cluster = enter(user, password);
+            Cluster cluster = enter(user, password, address);
             if (cluster == null) TimeUnit.MILLISECONDS.sleep(WRONG_MS);
             return cluster;
         } finally {
@@ -176,11 +196,12 @@ public final class Sessions implements AutoCloseable {
     private void login(Call call) throws IOException, InterruptedException {
         Given given = Given.of(call.body());
         String user = given.text("user");
-        Cluster cluster = admit(user, given.text("password"));
+        String address = callers.address(call);
+        Cluster cluster = admit(user, given.text("password"), address);
         if (cluster == null) throw new Refusal(403, "The user or the password is not right");
         end(call);
         String key = HttpListener.random();
-        begin(key, new Session(cluster, apis.apply(cluster)));
+        begin(key, new Session(cluster, apis.apply(cluster), address, false));
         call.keep(cookie(call), key).json(json -> {
             json.writeStartObject();
             json.writeStringProperty("user", user);
@@ -189,8 +210,8 @@ public final class Sessions implements AutoCloseable {
     }
 
     /// @return null if no broker lets the user in
-    private Cluster enter(String user, String password) {
-        for (Cluster each : entry.of(user, password)) {
+    private Cluster enter(String user, String password, String address) {
+        for (Cluster each : entry.of(user, password, address)) {
             try {
                 each.knock();
                 return each;
@@ -215,13 +236,8 @@ public final class Sessions implements AutoCloseable {
             long now = System.nanoTime();
             sessions.values().removeIf(each -> each.isOver(now) && over.add(each));
             if (sessions.size() >= SESSIONS_MAX && !sessions.containsKey(key)) {
-                String quietest = null;
-                for (var each : sessions.entrySet()) {
-                    boolean isQuieter = quietest == null
-                            || each.getValue().usedNanos - sessions.get(quietest).usedNanos < 0;
-                    if (isQuieter) quietest = each.getKey();
-                }
-                over.add(sessions.remove(quietest));
+                over.add(sessions.remove(Collections.min(sessions.keySet(),
+                        Comparator.comparing(sessions::get, FIRST_TO_END))));
             }
             earlier = sessions.putIfAbsent(key, session);
         }

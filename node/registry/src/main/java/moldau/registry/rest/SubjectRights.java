@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.client.Admin;
+import moldau.client.net.Links;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaStore;
@@ -46,7 +47,10 @@ final class SubjectRights {
         if (topics.isEmpty()) return;
         MetadataRequest request = MetadataRequest.DEFAULT.withTopics(topics).withAllowAutoTopicCreation(false)
                 .withIncludeTopicAuthorizedOperations(true);
-        for (MetadataResponse.Topic each : caller.get().links().askAny(request, MetadataResponse.class).topics()) {
+        // The node's own broker is asked, because an Apache Kafka broker would not see the caller's address.
+        Links links = caller.get().links();
+        var answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+        for (MetadataResponse.Topic each : answer.topics()) {
             operations.put(each.name(), Math.max(0, each.topicAuthorizedOperations()));
         }
     }

@@ -165,7 +165,8 @@ class ConsoleLogInTest {
 
             assertEquals(200, bob.logIn("bob", "b").statusCode());
             assertFalse(bob.get("/api/topics").body().contains("orders"));
-            assertEquals(404, bob.get("/api/history?topic=orders").statusCode());
+            HttpResponse<String> hidden = bob.get("/api/history?topic=orders");
+            assertEquals(404, hidden.statusCode(), hidden.body());
             assertEquals(404, bob.get("/api/history?group=readers").statusCode());
             assertTrue(bob.get("/api/history/all").body().endsWith("\"topics\":[],\"groups\":[]}"));
             assertEquals(403, bob.post("/api/topics", pages, "{\"name\":\"x\"}").statusCode());

@@ -1,0 +1,66 @@
+package moldau.broker.access;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import moldau.base.Addresses;
+import moldau.base.fault.Malformed;
+import moldau.broker.connection.ClientConnection;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.ScramMechanism;
+
+/// A broker's signed statement about a client that runs in the broker's own process. The client presents the pass to
+/// every broker that it connects to. A pass never changes the principal of a connection.
+///
+/// ```text
+///   <broker id> <address> <signature>    the client works for an HTTP caller at this address
+///   <broker id> self <signature>         the client does the node's own work: see NodeJudge
+/// ```
+///
+/// The signature is an HMAC whose key is the broker's incarnation id. That id is random, is new at every start, and
+/// reaches the other brokers in the metadata log. Reading that log requires `ClusterAction`, and a principal with
+/// `ClusterAction` can already name any address in an Envelope request.
+public final class NodePass {
+    private static final String SELF = "self";
+
+    private NodePass() {}
+
+    /// Returns the pass for the node's own clients.
+    public static String forSelf(BrokerImage issuer) {
+        return signed(issuer, SELF);
+    }
+
+    /// Returns the pass for a client that works for a caller.
+    ///
+    /// @param address an IP address, in the form of [Addresses#text]
+    public static String forCaller(BrokerImage issuer, String address) {
+        assert Addresses.bytes(address) != null : address;
+        return signed(issuer, address);
+    }
+
+    private static String signed(BrokerImage issuer, String subject) {
+        String statement = issuer.id() + " " + subject;
+        byte[] signature = ScramMechanism.SHA_256.signature(bytes(issuer.incarnation().toString()), statement);
+        return statement + " " + HexFormat.of().formatHex(signature);
+    }
+
+    /// Applies a pass to the connection that presented it.
+    ///
+    /// @throws Malformed if no registered broker has signed the pass. The connection must then be closed, because its
+    ///     requests would be authorized for the wrong address.
+    public static void apply(String pass, ClusterImage image, ClientConnection client) {
+        String[] parts = pass.split(" ");
+        BrokerImage issuer = parts.length == 3 && parts[0].matches("\\d{1,10}")
+                && Long.parseLong(parts[0]) <= Integer.MAX_VALUE ? image.broker(Integer.parseInt(parts[0])) : null;
+        if (issuer == null || !MessageDigest.isEqual(bytes(signed(issuer, parts[1])), bytes(pass))) {
+            throw new Malformed("the client presented a node pass that no registered broker has signed");
+        }
+        if (parts[1].equals(SELF)) client.worksForNode();
+        else client.worksFor(parts[1]);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

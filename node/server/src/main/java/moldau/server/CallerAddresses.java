@@ -1,0 +1,71 @@
+package moldau.server;
+
+import moldau.base.Addresses;
+import moldau.broker.Node;
+import moldau.broker.config.AccessSettings;
+import moldau.console.api.Callers;
+import moldau.console.http.Call;
+import moldau.console.http.Refusal;
+import moldau.state.cluster.Acl;
+import moldau.state.cluster.Acls;
+import moldau.state.cluster.ClusterImage;
+
+/// Decides for which address the brokers authorize the requests that the console and the registry send for a caller.
+final class CallerAddresses implements Callers {
+    private static final String LOCALHOST = "127.0.0.1";
+
+    /// @param namesHosts whether one of these ACLs is for a particular host
+    private record Checked(Acls acls, boolean namesHosts) {}
+
+    private final Node node;
+    private final boolean hasAuthorizer;
+    private final boolean hasPlugin;
+    private volatile Checked checked = new Checked(Acls.NONE, false);
+
+    /// @param hasPlugin whether the authorizer is a plug-in, whose policies the node cannot see
+    CallerAddresses(Node node, boolean hasPlugin) {
+        this.node = node;
+        this.hasAuthorizer = !node.settings().settings().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
+        this.hasPlugin = hasPlugin;
+    }
+
+    /// A caller at 127.0.0.1 runs on the node's machine. Each broker sees that caller as it sees any other client on
+    /// this machine. On another broker, 127.0.0.1 would stand for a different machine.
+    @Override
+    public String address(Call call) {
+        if (!hasAuthorizer) return THIS_MACHINE;
+        byte[] address = Addresses.bytes(call.client().replace("[", "").replace("]", ""));
+        if (address == null) throw new Refusal(403, "Your IP address is unknown, so ACLs cannot be checked.");
+        String text = Addresses.text(address);
+        return text.equals(LOCALHOST) ? THIS_MACHINE : text;
+    }
+
+    @Override
+    public void checkBrokers(Call call) {
+        if (sharedAddress(call).equals(THIS_MACHINE)) return;
+        ClusterImage image = node.vitals().image();
+        if (image == null) throw new Refusal(503, "The node cannot read the cluster's metadata at the moment.");
+        for (var each : image.brokers()) {
+            if (each.getValue().fenced() || each.getValue().isMoldau()) continue;
+            throw new Refusal(403, "Broker " + each.getKey() + " runs Apache Kafka or an older Moldau, and cannot apply"
+                    + " ACLs for a host to users of the console. Until it is upgraded, open the console at 127.0.0.1"
+                    + " on the node's own machine.");
+        }
+    }
+
+    @Override
+    public boolean addressesMatter() {
+        if (!hasAuthorizer) return false;
+        ClusterImage image = hasPlugin ? null : node.vitals().image();
+        if (image == null) return true;
+        Acls acls = image.acls();
+        Checked last = checked;
+        if (last.acls != acls) {
+            var namesHosts = new boolean[1];
+            acls.each((_, acl) -> namesHosts[0] |= !acl.host().equals(Acl.ANY));
+            last = new Checked(acls, namesHosts[0]);
+            checked = last;
+        }
+        return last.namesHosts;
+    }
+}
