@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import moldau.base.Witness;
 import moldau.broker.partition.Partition;
+import moldau.log.Log;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.message.CreateTopicsRequest;
@@ -74,10 +75,18 @@ final class Everything implements Witness {
     @Override
     public void saw(String what, Object subject, long a, long b) {
         if (subject instanceof Partition partition) {
+            if (stage.trace() != Trace.NONE) tell(what, partition);
             stage.starts().look(stage.universe().acting(), partition, this::expiredTo);
         } else if (what.equals("delivered")) {
             queue.delivered((SharePartitionKey) subject, a, b);
         }
+    }
+
+    private void tell(String what, Partition partition) {
+        Log log = partition.log();
+        stage.says(stage.universe().acting() + " " + what + " " + partition + " in epoch " + partition.knownEpoch()
+                + ": start " + log.earliestOffset() + ", on disk " + log.startOffset() + ", committed "
+                + log.highWatermark() + ", end " + log.endOffset() + ", epochs " + log.tier().history());
     }
 
     /// Looks at what changes without a word.
