@@ -108,7 +108,8 @@ final class Retention {
             bytes -= segment.size(bench);
             boolean goes = end <= log.startOffset() || end <= log.tier().copiedEnd() && end <= log.highWatermark()
                     && tiering.isBeyondLocal(segment.ageMs(bench, nowMs), bytes);
-            if (!goes) break;
+            // Until it is flushed, its batches are the only durable record of their leader epochs and producers.
+            if (!goes || end > log.recoveryPoint()) break;
         }
         return count;
     }

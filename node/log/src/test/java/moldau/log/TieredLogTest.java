@@ -72,6 +72,11 @@ final class TieredLogTest {
 
     /// Copies, compacts and deletes until all is done or the store fails.
     private void tend() {
+        Written.flush(log);
+        tendWithoutFlush();
+    }
+
+    private void tendWithoutFlush() {
         try {
             for (ClosedSegment next; (next = log.tier().nextToCopy(nowMs)) != null; ) {
                 ClosedSegment closed = next;
@@ -375,6 +380,26 @@ final class TieredLogTest {
         assertEquals(0, begun.earliestOffset());
         assertEquals(0, begun.epochAt(0));
         assertEquals(new Appended.OutOfOrder((int) last.end(), 99), Written.append(begun, Written.from(5, 0, 99, "x")));
+    }
+
+    @Test
+    void aLeaderEpochSurvivesACrashAfterItsSegmentsWereCopied() {
+        append("k=first", Head.DEFAULT);
+        Written.flush(log);
+        log.beginEpoch(4);
+        for (int i = 0; i < 30; i++) {
+            var builder = new BatchBuilder();
+            builder.append(nowMs, null, new byte[10]);
+            log.appendAsLeader(builder.build(Head.DEFAULT), 4, Origin.CLIENT, nowMs);
+            log.write();
+        }
+        log.highWatermark(log.endOffset());
+
+        tendWithoutFlush();
+        assertTrue(map().end() > 1);
+        log = Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs));
+
+        assertEquals(Map.of(0L, 0, 1L, 4), log.tier().history());
     }
 
     @Test
