@@ -55,6 +55,7 @@ final class DiskHarm {
                 if (!budget.mayEnd(machine)) return false;
                 SimDisk disk = disk(fault, machine);
                 long used = disk.totalBytes() - disk.usableBytes();
+                stage.starts().diskIsFull(machine.host());
                 disk.ills().sizeBytes(used + fault.other() % 4096);
                 aftermath.lasting(fault, machine, () -> disk.ills().emptied());
             }

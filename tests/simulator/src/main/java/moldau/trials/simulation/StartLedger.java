@@ -1,8 +1,10 @@
 package moldau.trials.simulation;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import moldau.base.sim.SimHost;
@@ -13,15 +15,16 @@ import moldau.client.TopicPartition;
 /// Where logs start (I67). The start of a replica rises only as far as a request or retention allows. It does not
 /// fall while the replica leads, and no later leader starts before what DeleteRecords has answered.
 ///
-/// As with Apache Kafka, a broker writes the start to its disk only now and then, and DeleteRecords does not wait for
-/// a replica that is out of sync. So a replica that has just restarted, or was left out, may lead with the start that
-/// it has, until it has heard of the new one.
+/// There are two exceptions, as with Apache Kafka. DeleteRecords does not wait for a replica that is out of sync, which
+/// may still be elected if it is the last. And a restart may forget the start of a log that is not tiered, or for
+/// which a full disk had no room. Such a replica may lead with the start that it has, until it has heard the new one.
 final class StartLedger {
     private final Verdict verdict;
     private final Reached reached;
     /// By name, because a request that comes late reaches the next topic of that name.
     private final Map<TopicPartition, Long> requested = new HashMap<>();
     private final Map<LogId, History> logs = new LinkedHashMap<>();
+    private final Set<SimHost> wereFull = new HashSet<>();
 
     private static final class History {
         final Map<SimHost, Replica> replicas = new LinkedHashMap<>();
@@ -55,6 +58,10 @@ final class StartLedger {
         return requested.getOrDefault(partition, 0L);
     }
 
+    void diskIsFull(SimHost host) {
+        wereFull.add(host);
+    }
+
     /// DeleteRecords has answered that the log starts at `start`.
     ///
     /// @param wasInSync whether a host was in sync all the time that the request was under way
@@ -78,7 +85,8 @@ final class StartLedger {
         Replica replica = history.replicas.computeIfAbsent(host, _ -> new Replica());
         if (replica.partition != partition) {
             boolean hasRestarted = replica.life != null && replica.life != host.life();
-            long before = hasRestarted ? Math.max(replica.start, replica.partition.log().earliestOffset()) : 0;
+            boolean isDurable = partition.log().settings().tiering().isOn() && !wereFull.contains(host);
+            long before = hasRestarted && !isDurable ? replica.partition.log().earliestOffset() : 0;
             replica.lacks = hasRestarted ? Math.max(replica.lacks, before) : 0;
             replica.partition = partition;
             replica.life = host.life();
