@@ -69,13 +69,13 @@ final class Application implements AutoCloseable {
         this.id = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
         this.clientId = clientId;
         this.endpoint = endpoint;
-        this.idleState = new IdleState(directory, id);
         this.config = config;
         this.draft = draft;
         this.directory = directory;
         this.hooks = hooks;
         this.metrics = metrics;
         this.lastPlan = plan(List.of());
+        this.idleState = new IdleState(directory, lastPlan);
         this.world = new OsWorld(OsWorld.Options.standard().withName(clientId).withLoops(1).withWorkers(1));
         this.clients = new InnerClients(config, world, hooks.supplier());
         try {

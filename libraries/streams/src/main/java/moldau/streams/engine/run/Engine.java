@@ -199,6 +199,7 @@ public final class Engine {
         FirstHeap.giveBack();
         directory.open();
         try {
+            directory.deleteOlderThan(config.settings().get(StreamsSettings.STATE_CLEANUP_DIR_MAX_AGE_MS));
             served = QueryEndpoint.start(config.settings());
             application = new Application(config, topology.blueprint(), directory, clientId, hooks, metrics,
                     served.endpoint(), this::globalsFailed);

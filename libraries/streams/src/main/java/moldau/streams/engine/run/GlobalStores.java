@@ -1,5 +1,6 @@
 package moldau.streams.engine.run;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +18,14 @@ import moldau.client.common.header.Headers;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.task.TaskOutput;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.StateStore;
@@ -38,6 +41,9 @@ final class GlobalStores implements Runnable {
 
     /// How often stores of the program's own note how far they are, which a restart goes on from.
     private static final long CHECKPOINT_MS = 10_000;
+    /// Kafka Streams notes in a global store the next offset to read, and we note the last one applied. So we note ours
+    /// once more under the topic's name with this prefix, which no topic can have.
+    private static final String OURS = "moldau:";
 
     private final Application application;
     private final TopologyPlan plan;
@@ -54,6 +60,8 @@ final class GlobalStores implements Runnable {
     private StreamTask task;
     /// Whether the stores have records that their topics have lost.
     private boolean areAheadOfLogs;
+    /// For how long their directory had not been used; 0 once they have been checked.
+    private long unusedMs;
 
     /// @param failed is told what ended the thread, once the stores have been filled
     GlobalStores(Application application, TopologyPlan plan, Consumer<Throwable> failed) {
@@ -122,7 +130,22 @@ final class GlobalStores implements Runnable {
         }
     }
 
+    /// Opens the stores, and begins without those that are corrupt.
     private void open() {
+        Rebuilds rebuilds = new Rebuilds();
+        while (true) {
+            try {
+                openOnce();
+                return;
+            } catch (ProcessorStateException failure) {
+                if (task.corruption() == null) throw failure;
+                task.close(false);
+                rebuilds.note(task.id(), task.corruption(), application.world().clock().nowMs());
+            }
+        }
+    }
+
+    private void openOnce() {
         task = new StreamTask(new TaskId(TopologyPlan.GLOBALS, TopologyPlan.GLOBALS), plan.globals(), inputs.keySet(),
                 new Surroundings(application.config(), NoOutput.OUTPUT, new Cache(0),
                         application.directory().path().toFile(), Map.of(), application.metrics()));
@@ -130,22 +153,50 @@ final class GlobalStores implements Runnable {
         applied.clear();
         inputs.forEach((input, name) -> {
             StateStore store = task.stateStores().get(name);
-            Long last = store.managesOffsets() ? store.committedOffset(input) : null;
-            if (last != null) applied.put(input, last);
+            Long noted = store.managesOffsets() ? store.committedOffset(input) : null;
+            if (noted == null) return;
+            // In doubt one record is applied twice, rather than skipped.
+            boolean isLast = !task.files().containsKey(name) || noted.equals(store.committedOffset(ours(input)));
+            if (isLast || noted > 0) applied.put(input, isLast ? noted : noted - 1);
         });
+    }
+
+    private static TopicPartition ours(TopicPartition input) {
+        return new TopicPartition(OURS + input.topic(), input.partition());
+    }
+
+    /// @return null if reading on makes the stores right
+    private String objection(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
+            Map<String, String> ids) {
+        if (ChangelogIds.differ(application.directory().global(), ids)) return "a topic was deleted and created again";
+        TombstoneRetention retention = new TombstoneRetention(application.admin(), inputs.keySet());
+        for (TopicPartition input : applied.keySet()) {
+            long next = applied.get(input) + 1;
+            if (next < starts.get(input) || next > ends.get(input)) return input + " has no offset " + next;
+            if (next < ends.get(input) && retention.mayHaveLost(input.topic(), unusedMs)) {
+                return "they are older than delete.retention.ms of " + input.topic();
+            }
+        }
+        return null;
     }
 
     /// Reads from where the stores are to where their topics end now.
     private void restore(TaskConsumer reader) {
+        Path directory = application.directory().global();
+        unusedMs = StateDirectory.unusedMs(directory);
         open();
         Map<TopicPartition, Long> starts = application.admin().offsets(inputs.keySet(), Admin.EARLIEST);
         Map<TopicPartition, Long> ends = reader.endOffsets(inputs.keySet());
-        if (applied.entrySet().stream().anyMatch(each -> each.getValue() + 1 < starts.get(each.getKey())
-                || each.getValue() >= ends.get(each.getKey()))) {
-            LOG.warn("The global stores are not of their topics any more: they are made anew");
+        Map<String, String> ids = ChangelogIds.now(application.admin(),
+                inputs.keySet().stream().map(TopicPartition::topic).distinct().toList());
+        String objection = objection(starts, ends, ids);
+        if (objection != null) {
+            LOG.warn("The global stores are restored from the beginning of their topics: {}", objection);
             task.closeAndWipe();
             open();
         }
+        unusedMs = 0;
+        if (!task.files().isEmpty()) ChangelogIds.note(directory, ids);
         task.activate(application.hooks().wallMs().getAsLong());
         reader.assign(inputs.keySet());
         StateRestoreListener listener = application.hooks().restoreListener();
@@ -181,6 +232,8 @@ final class GlobalStores implements Runnable {
         long checkpointAtMs = 0;
         while (!isEnding) {
             read(reader);
+            // Tasks are reading the stores, so a corrupt one cannot be replaced now. It is deleted as it is closed.
+            if (task.corruption() != null) throw task.corruption();
             long nowMs = application.world().clock().nowMs();
             if (nowMs < checkpointAtMs || !task.hasProgressed()) continue;
             checkpointAtMs = nowMs + CHECKPOINT_MS;
@@ -203,8 +256,14 @@ final class GlobalStores implements Runnable {
             while (task.buffered(each.partition()) > 0) task.process(nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
         }
-        if (!came.isEmpty()) task.files().forEach((name, files) -> files.commit(applied(name)));
+        if (!came.isEmpty()) task.files().forEach(this::commit);
         return came;
+    }
+
+    private void commit(String store, StoreFiles files) {
+        Map<TopicPartition, Long> offsets = applied(store);
+        applied(store).forEach((input, last) -> offsets.put(ours(input), last));
+        files.commit(offsets);
     }
 
     private Map<TopicPartition, Long> applied(String store) {
@@ -216,6 +275,7 @@ final class GlobalStores implements Runnable {
     private void checkpoint() {
         task.prepareCommit();
         task.committed();
+        task.files().forEach(this::commit);
         task.stateStores().forEach((name, store) -> store.commit(applied(name)));
     }
 
@@ -225,6 +285,7 @@ final class GlobalStores implements Runnable {
             Cleanup cleanup = new Cleanup();
             if (isClean) cleanup.run(this::checkpoint);
             cleanup.run(areAheadOfLogs ? task::closeAndWipe : () -> task.close(isClean));
+            StateDirectory.used(application.directory().global(), unusedMs);
             cleanup.rethrow();
         } catch (Throwable failure) {
             LOG.error("The global stores could not be closed", failure);

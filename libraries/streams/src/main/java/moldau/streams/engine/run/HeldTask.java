@@ -41,8 +41,11 @@ final class HeldTask {
     boolean hasToldFilling;
     /// At which its stores are filled in this stage.
     Pace pace = new Pace();
+    /// For how long its directory had not been used when it was opened; 0 once its stores have been checked.
+    long unusedMs;
 
-    HeldTask(TaskId id, StreamTask task, Stage stage) {
+    HeldTask(TaskId id, StreamTask task, Stage stage, long unusedMs) {
+        this.unusedMs = unusedMs;
         this.id = id;
         this.task = task;
         this.progress = new TaskProgress(id, task.inputs());

@@ -1,8 +1,14 @@
 package moldau.streams.engine.run;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import moldau.client.TopicPartition;
 import moldau.streams.engine.store.DiskOffsets;
+import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 
@@ -16,23 +22,34 @@ final class IdleState {
     /// Looks once, before threads open any of it.
     ///
     /// @throws StreamsException if it is of another application: its content would be taken for ours
-    IdleState(StateDirectory directory, String applicationId) {
+    IdleState(StateDirectory directory, TopologyPlan plan) {
         for (TaskId each : directory.tasks()) {
-            long sum = 0;
-            for (var changelog : DiskOffsets.of(directory.of(each).toFile()).entrySet()) {
-                mustBeOf(applicationId, changelog.getKey().topic(), directory);
-                sum += changelog.getValue() + 1;
-            }
+            Map<TopicPartition, Long> offsets = DiskOffsets.of(directory.of(each).toFile());
+            Set<String> topics = offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+            for (String topic : topics) if (isOfAnother(plan, topic, topics)) throw refusal(plan, topic, directory);
+            long sum = offsets.values().stream().mapToLong(offset -> offset + 1).sum();
             if (sum > 0) offsetSums.put(each, sum);
         }
     }
 
-    private static void mustBeOf(String applicationId, String topic, StateDirectory directory) {
-        if (!topic.endsWith(CHANGELOG) || topic.startsWith(applicationId + "-")) return;
-        throw new StreamsException("The state in " + directory.path() + " is of another application, with the"
-                + " topic " + topic + ", and not of " + applicationId + ". Set application.id back to what it was,"
-                + " set state.dir to another place, or delete the directory to restore the state of "
-                + applicationId + " from its changelogs.");
+    /// Whether a topic is the changelog that a store of this topology would have under another `application.id`, and
+    /// stands in the place of the store's own. An input can be a changelog too, and may have any name.
+    ///
+    /// @param found all topics of which the task has offsets
+    private static boolean isOfAnother(TopologyPlan plan, String topic, Set<String> found) {
+        if (topic.startsWith(plan.applicationId() + "-")) return false;
+        if (plan.subTopologies().stream().anyMatch(each -> each.sourceTopics().contains(topic))) return false;
+        List<Map.Entry<String, SubTopology.ChangelogTopic>> changelogs =
+                plan.subTopologies().stream().flatMap(each -> each.changelogs().entrySet().stream()).toList();
+        return changelogs.stream().anyMatch(each -> !each.getValue().isSource()
+                && topic.endsWith("-" + each.getKey() + CHANGELOG) && !found.contains(each.getValue().name()));
+    }
+
+    private static StreamsException refusal(TopologyPlan plan, String topic, StateDirectory directory) {
+        return new StreamsException("The state in " + directory.path() + " is of another application, with the"
+                + " topic " + topic + ", and not of " + plan.applicationId() + ". Set application.id back to what it"
+                + " was, set state.dir to another place, or delete the directory to restore the state of "
+                + plan.applicationId() + " from its changelogs.");
     }
 
     /// By task, how far all its changelogs have been applied.

@@ -29,6 +29,8 @@ final class InputStart {
     Map<TopicPartition, OffsetAndMetadata> seek(
             SubTopology sub, Set<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
         Map<TopicPartition, OffsetAndMetadata> resumed = new HashMap<>();
+        // Records that came before the task runs would be dropped, and the consumer would read on behind them.
+        consumer.pause(inputs);
         for (TopicPartition input : inputs) {
             // What waits between sub-topologies has been read from an input already, so none of it may be skipped.
             AutoOffsetReset own = sub.repartitionTopics().containsKey(input.topic())

@@ -1,5 +1,8 @@
 package moldau.streams.engine.run;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -21,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.store.Trees;
@@ -41,6 +45,8 @@ final class StateDirectory implements AutoCloseable {
     private static final String PROCESS = "kafka-streams-process-metadata";
     private static final String MEMBERS = "moldau-group-members";
     private static final String TASKS = "moldau-active-tasks";
+    private static final String UNCLEAN = "moldau-unclean";
+    private static final String GLOBAL = "global";
     private static final Pattern PROCESS_ID = Pattern.compile("\"processId\"\\s*:\\s*\"([0-9a-fA-F-]{36})\"");
 
     private final Path path;
@@ -92,6 +98,11 @@ final class StateDirectory implements AutoCloseable {
                 for (Path each : halfDeleted) Trees.delete(each);
             }
             new SnapshotFolder(path).recover(tasks());
+            for (TaskId each : tasks()) {
+                if (!Files.exists(of(each).resolve(UNCLEAN))) continue;
+                LOG.warn("The state of task {} is deleted: it may have changes of an aborted transaction", each);
+                wipe(each);
+            }
         } catch (IOException failure) {
             throw new ProcessorStateException("The state directory " + path + " cannot be used: "
                     + failure, failure);
@@ -109,7 +120,7 @@ final class StateDirectory implements AutoCloseable {
     private UUID readProcessId() throws IOException {
         Path file = path.resolve(PROCESS);
         if (Files.exists(file)) {
-            Matcher found = PROCESS_ID.matcher(Files.readString(file));
+            Matcher found = PROCESS_ID.matcher(Files.readString(file, ISO_8859_1));
             if (found.find()) return UUID.fromString(found.group(1));
             LOG.warn("{} names no process id; this instance gets a new one", file);
         }
@@ -183,6 +194,11 @@ final class StateDirectory implements AutoCloseable {
         return path.resolve(task.toString());
     }
 
+    /// Of the global stores.
+    Path global() {
+        return path.resolve(GLOBAL);
+    }
+
     /// Whether this thread may open the task's state now: no other has it open.
     boolean lock(TaskId task, Object owner) {
         Object before = owners.putIfAbsent(task, owner);
@@ -217,7 +233,11 @@ final class StateDirectory implements AutoCloseable {
     List<TaskId> deleteUnused(long delayMs, long nowWallMs) {
         List<TaskId> deleted = new ArrayList<>();
         for (TaskId each : tasks()) {
-            if (!lock(each, this)) continue;
+            if (!lock(each, this)) {
+                // A task without input writes nothing, and a process that is killed does not note its last use.
+                used(each, 0);
+                continue;
+            }
             try {
                 if (nowWallMs - Files.getLastModifiedTime(of(each)).toMillis() < delayMs) continue;
                 LOG.info("Deletes the state of task {}: it has not been used for {} ms", each, delayMs);
@@ -232,22 +252,83 @@ final class StateDirectory implements AutoCloseable {
         return deleted;
     }
 
-    /// Notes that a task's state was in use until now: changes deep in its directory do not show at the top.
-    void used(TaskId task) {
+    /// Deletes the state that has not been used for longer than `state.cleanup.dir.max.age.ms`, before any is opened.
+    ///
+    /// @param ageMsMax negative for no limit
+    void deleteOlderThan(long ageMsMax) {
+        if (!isKept || ageMsMax < 0) return;
+        for (Path each : Stream.concat(tasks().stream().map(this::of), Stream.of(global())).toList()) {
+            long unusedMs = unusedMs(each);
+            if (unusedMs <= ageMsMax) continue;
+            LOG.info("Deletes {}: it was last used {} ms ago, and state.cleanup.dir.max.age.ms is {}", each, unusedMs,
+                    ageMsMax);
+            wipe(each);
+        }
+    }
+
+    /// How long ago the state of a task was last used; 0 if there is none.
+    long unusedMs(TaskId task) {
+        return isKept ? unusedMs(of(task)) : 0;
+    }
+
+    /// Goes by the directory and by the tables and write-ahead logs in it. RocksDB writes its other files also when it
+    /// is merely opened.
+    static long unusedMs(Path directory) {
+        long usedMs = Math.max(directory.toFile().lastModified(), lastWrittenMs(directory.toFile()));
+        return usedMs == 0 ? 0 : Math.max(0, System.currentTimeMillis() - usedMs);
+    }
+
+    private static long lastWrittenMs(File file) {
+        File[] inside = file.listFiles();
+        if (inside != null) return Stream.of(inside).mapToLong(StateDirectory::lastWrittenMs).max().orElse(0);
+        boolean hasData = file.getName().endsWith(".log") || file.getName().endsWith(".sst");
+        return hasData && file.length() > 0 ? file.lastModified() : 0;
+    }
+
+    /// Notes durably that stores of a task may get changes that are never committed. If the process ends before
+    /// [#markClean], the next one deletes the state of the task.
+    void markUnclean(TaskId task) {
         try {
-            if (Files.isDirectory(of(task))) Files.setLastModifiedTime(of(task), FileTime.from(Instant.now()));
+            Files.write(Files.createDirectories(of(task)).resolve(UNCLEAN), new byte[0], StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE);
+            Trees.forceNames(of(task));
         } catch (IOException failure) {
-            LOG.warn("The state of task {} may be deleted before state.cleanup.delay.ms is over", task, failure);
+            throw new ProcessorStateException(of(task).resolve(UNCLEAN) + " cannot be written: " + failure, failure);
+        }
+    }
+
+    void markClean(TaskId task) {
+        try {
+            if (isKept) Files.deleteIfExists(of(task).resolve(UNCLEAN));
+        } catch (IOException failure) {
+            LOG.warn("The state of task {} will be restored from its changelogs at the next start", task, failure);
+        }
+    }
+
+    /// Notes until when a task's state was in use: changes deep in its directory do not show at the top.
+    void used(TaskId task, long agoMs) {
+        used(of(task), agoMs);
+    }
+
+    static void used(Path directory, long agoMs) {
+        try {
+            if (!Files.isDirectory(directory)) return;
+            Files.setLastModifiedTime(directory, FileTime.from(Instant.now().minusMillis(agoMs)));
+        } catch (IOException failure) {
+            LOG.warn("The state in {} may be deleted before state.cleanup.delay.ms is over", directory, failure);
         }
     }
 
     /// Deletes what a task has.
     void wipe(TaskId task) {
+        wipe(of(task));
+    }
+
+    private static void wipe(Path directory) {
         try {
-            Trees.deleteAtOnce(of(task));
+            Trees.deleteAtOnce(directory);
         } catch (IOException failure) {
-            throw new ProcessorStateException("The state of task " + task + " in " + of(task)
-                    + " cannot be deleted: " + failure, failure);
+            throw new ProcessorStateException("The state in " + directory + " cannot be deleted: " + failure, failure);
         }
     }
 
@@ -257,7 +338,7 @@ final class StateDirectory implements AutoCloseable {
         open();
         try {
             for (TaskId each : tasks()) Trees.deleteAtOnce(of(each));
-            Trees.deleteAtOnce(path.resolve("global"));
+            Trees.deleteAtOnce(global());
             Trees.delete(path.resolve(SnapshotFolder.NAME));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));

@@ -88,7 +88,7 @@ final class StoreRestorer implements AutoCloseable {
             HeldTask held = owners.get(changelog);
             long next = log.lastOffset() < 0 ? starts.get(changelog) : log.lastOffset() + 1;
             long end = held.stage == HeldTask.Stage.STANDBY ? Replay.NEVER : ends.get(changelog);
-            if (log.isSource()) end = Math.min(ends.get(changelog), offset(committed, changelog));
+            if (log.isSource()) end = Math.min(ends.get(changelog), StateChecks.next(committed, changelog));
             Replay before = replays.put(changelog, new Replay(held, log, next, end));
             assert before == null : changelog + " is read for two stores";
             applied.put(changelog, next);
@@ -103,10 +103,6 @@ final class StoreRestorer implements AutoCloseable {
             isCatchingUp |= replay.isStandby;
         }
         return strange;
-    }
-
-    private static long offset(Map<TopicPartition, Groups.Committed> committed, TopicPartition input) {
-        return committed.containsKey(input) ? committed.get(input).offset() : 0;
     }
 
     private void askInTime() {
@@ -136,7 +132,7 @@ final class StoreRestorer implements AutoCloseable {
         if (bounded.isEmpty()) return;
         Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
         for (Replay each : bounded) {
-            each.end = Math.max(each.end, offset(committed, each.changelog));
+            each.end = Math.max(each.end, StateChecks.next(committed, each.changelog));
             if (!each.isDone()) consumer.resume(List.of(each.changelog));
         }
     }

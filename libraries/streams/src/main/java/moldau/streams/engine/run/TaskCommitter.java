@@ -54,6 +54,8 @@ final class TaskCommitter {
         // Until it is settled who has what, a commit would come from a generation that is over.
         if (!consumer.isSettled()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
+        // A processor may have swallowed the exception, and gone on with a wrong answer.
+        for (HeldTask each : due) if (each.task.corruption() != null) throw each.task.corruption();
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) offsets.putAll(each.task.committable());

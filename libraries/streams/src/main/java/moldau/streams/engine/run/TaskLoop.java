@@ -30,6 +30,7 @@ import moldau.streams.engine.task.Surroundings;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
+import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -224,8 +225,7 @@ final class TaskLoop implements Runnable {
             beginAnew();
         } catch (TaskCorruptedException corrupted) {
             LOG.warn("{} makes the state of {} anew", name, corrupted.corruptedTasks());
-            mustAbort = true;
-            tasks.revive(corrupted.corruptedTasks());
+            revive(corrupted.corruptedTasks());
         } catch (TimeoutException | Unreachable silent) {
             long nowMs = clock.nowMs();
             // Without tasks it waits for the cluster however long that takes.
@@ -235,7 +235,20 @@ final class TaskLoop implements Runnable {
             LOG.warn("{} tries again: {}", name, silent.getMessage());
             // It may have kept tasks that the group has taken away.
             if (tasks.isUpsetBy(member.active())) beginAnew();
+        } catch (RuntimeException failure) {
+            if (!tasks.hasCorruptStore()) throw failure;
+            LOG.debug("{} failed at a corrupt store", name, failure);
         }
+        if (tasks.hasCorruptStore()) revive(Set.of());
+    }
+
+    /// As [Tasks#revive].
+    private void revive(Set<TaskId> corrupted) {
+        mustAbort = true;
+        watch.changed(this, ThreadState.PARTITIONS_ASSIGNED);
+        tasks.revive(corrupted);
+        // The failure may have kept the thread from giving up tasks in a rebalance.
+        if (!tasks.isAssigned(member.active())) beginAnew();
     }
 
     private void beginAnew() {

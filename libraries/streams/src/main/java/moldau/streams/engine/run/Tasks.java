@@ -1,6 +1,5 @@
 package moldau.streams.engine.run;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,9 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -29,6 +26,7 @@ import moldau.streams.engine.task.Surroundings;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.errors.TaskAssignmentException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.processor.StandbyUpdateListener.SuspendReason;
 import moldau.streams.processor.TaskId;
@@ -47,6 +45,8 @@ final class Tasks {
     private final RecordSender sender;
     private final StoreRestorer restorer;
     private final InputStart inputStart;
+    private final StateChecks checks;
+    private final Rebuilds rebuilds = new Rebuilds();
     private final Surroundings around;
     private final ThreadMeters meters;
     private final Map<TaskId, HeldTask> held = new TreeMap<>();
@@ -68,6 +68,7 @@ final class Tasks {
         this.sender = sender;
         this.restorer = restorer;
         this.inputStart = new InputStart(application, consumer);
+        this.checks = new StateChecks(application);
         this.around = around;
         this.meters = meters;
     }
@@ -189,11 +190,13 @@ final class Tasks {
     }
 
     private void open(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs, Stage stage) {
-        if (held.containsKey(id) || !application.directory().lock(id, this)) return;
-        SubTopology sub = plan.subTopology(id.subtopology());
+        if (held.containsKey(id)) return;
+        SubTopology sub = subTopology(plan, id, stage == Stage.STANDBY ? Set.of() : inputs);
+        if (!application.directory().lock(id, this)) return;
         Set<String> changelogs = new HashSet<>();
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
         StreamTask task = null;
+        long unusedMs = 0;
         SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
             snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs));
@@ -202,6 +205,7 @@ final class Tasks {
                 application.directory().unlock(id, this);
                 return;
             }
+            if (snapshot == SnapshotExchange.Outcome.NONE) unusedMs = application.directory().unusedMs(id);
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
         } catch (Throwable failure) {
@@ -213,13 +217,32 @@ final class Tasks {
                     snapshot == SnapshotExchange.Outcome.INSTALLED && failure instanceof ProcessorStateException;
             if (isOfSnapshot || failure instanceof TaskCorruptedException) cleanup.run(() -> deleteState(id));
             application.directory().unlock(id, this);
-            if (!isOfSnapshot) throw failure;
-            LOG.warn("Task {} reads its changelogs, as its snapshot cannot be opened: {}", id, failure.getMessage());
+            if (isOfSnapshot) {
+                LOG.warn("Task {} reads its changelogs, as its snapshot cannot be opened: {}", id,
+                        failure.getMessage());
+            } else if (half != null && half.corruption() != null) {
+                application.idleState().taken(id);
+                rebuilds.note(id, half.corruption(), application.world().clock().nowMs());
+            } else {
+                throw failure;
+            }
             return;
         }
         meters.taskCreated();
-        held.put(id, new HeldTask(id, task, stage));
+        held.put(id, new HeldTask(id, task, stage, unusedMs));
         application.idleState().taken(id);
+    }
+
+    /// @throws TaskAssignmentException if the task is of another topology than this instance runs
+    private SubTopology subTopology(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs) {
+        SubTopology sub =
+                plan.subTopologies().stream().filter(each -> each.id() == id.subtopology()).findAny().orElse(null);
+        if (sub != null && inputs.stream().allMatch(each -> sub.sourceTopics().contains(each.topic()))) return sub;
+        throw new TaskAssignmentException("The group assigned task " + id + (inputs.isEmpty() ? "" : " with " + inputs)
+                + ", but the topology of this instance " + (sub == null ? "has no sub-topology " + id.subtopology()
+                        : "reads " + new TreeSet<>(sub.sourceTopics()) + " in that task")
+                + ". The instances of " + application.id() + " run different topologies. Stop all instances before"
+                + " you start the new topology, or give it another application.id.");
     }
 
     /// By store.
@@ -232,34 +255,6 @@ final class Tasks {
         return all;
     }
 
-    /// Notes for the others which topics their state is of.
-    ///
-    /// @return those whose state is of topics that have been deleted and made anew
-    private Set<TaskId> ofFormerTopics(List<HeldTask> fresh) {
-        List<HeldTask> onDisk = fresh.stream().filter(each -> !each.task.files().isEmpty()).toList();
-        Set<String> topics = onDisk.stream().flatMap(each -> topics(each).stream()).collect(Collectors.toSet());
-        Map<String, String> ids = ChangelogIds.now(application.admin(), topics);
-        if (ids.size() < topics.size()) {
-            // A broker may not have heard of a topic that has just been made. The question for offsets waits for it.
-            application.admin().offsets(topics.stream().map(each -> new TopicPartition(each, 0)).toList(),
-                    Admin.LATEST);
-            ids = ChangelogIds.now(application.admin(), topics);
-        }
-        Set<TaskId> strange = new TreeSet<>();
-        for (HeldTask each : onDisk) {
-            Path directory = application.directory().of(each.id);
-            Map<String, String> its = new TreeMap<>(ids);
-            its.keySet().retainAll(topics(each));
-            if (ChangelogIds.differ(directory, its)) strange.add(each.id);
-            else ChangelogIds.note(directory, its);
-        }
-        return strange;
-    }
-
-    private static Set<String> topics(HeldTask task) {
-        return task.task.changelogs().stream().map(each -> each.changelog().topic()).collect(Collectors.toSet());
-    }
-
     private void prepare(TopologyPlan plan, List<HeldTask> fresh) {
         Map<TopicPartition, Groups.Committed> committed = application.committed();
         for (HeldTask each : fresh) {
@@ -269,13 +264,22 @@ final class Tasks {
             each.task.resume(resumed);
             resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));
         }
-        Set<TaskId> strange = ofFormerTopics(fresh);
-        strange.addAll(restorer.begin(fresh.stream().filter(each -> !strange.contains(each.id)).toList(), committed));
-        for (HeldTask each : fresh) each.isPrepared = true;
+        Set<TaskId> strange = checks.ofFormerTopics(fresh);
+        Set<TaskId> outdated = checks.distrustOutdated(without(fresh, strange), committed);
+        for (TaskId each : outdated) close(held.get(each), false);
+        strange.addAll(restorer.begin(without(without(fresh, strange), outdated), committed));
+        for (HeldTask each : fresh) {
+            each.isPrepared = true;
+            each.unusedMs = 0;
+        }
         for (TaskId each : strange) {
             LOG.warn("The state of task {} is not that of its changelog any more: it is made anew", each);
             wipe(held.get(each));
         }
+    }
+
+    private static List<HeldTask> without(List<HeldTask> tasks, Set<TaskId> others) {
+        return tasks.stream().filter(each -> !others.contains(each.id)).toList();
     }
 
     /// Notes with the group how far the stores are of tasks that wait for them.
@@ -319,6 +323,7 @@ final class Tasks {
         // If the thread has to drop the task, what was restored need not be read again.
         task.task.checkpoint();
         // From here on its stores may have what is not committed: processors write to them as they are made.
+        if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
         task.stage = Stage.RUNNING;
         task.task.activate(application.hooks().wallMs().getAsLong());
         for (TopicPartition each : task.task.inputs()) readers.put(each, task);
@@ -326,6 +331,12 @@ final class Tasks {
         consumer.resume(task.task.inputs());
         show();
         LOG.info("Task {} runs", task.id);
+    }
+
+    /// Whether a store on disk that the program brings has a changelog. Such a store writes before the commit.
+    private static boolean hasOwnLoggedStore(HeldTask held) {
+        return held.task.changelogs().stream().map(StreamTask.ChangelogState::store).anyMatch(
+                each -> held.task.stateStores().get(each).persistent() && !held.task.files().containsKey(each));
     }
 
     /// Closes all tasks, whatever some of them throw, and opens none until the next [#assign].
@@ -357,7 +368,9 @@ final class Tasks {
         boolean isInDoubt = cleanup.hasFailed() || !isClean && !task.task.hasOnlyCommitted();
         // Under exactly-once, changes that were never committed must not be found again.
         if (application.config().exactlyOnce() && isInDoubt) cleanup.run(() -> deleteState(task.id));
-        application.directory().used(task.id);
+        else cleanup.run(() -> application.directory().markClean(task.id));
+        // State that was opened but never brought up to date is as old as before.
+        application.directory().used(task.id, task.unusedMs);
         application.directory().unlock(task.id, this);
         cleanup.rethrow();
     }
@@ -387,14 +400,33 @@ final class Tasks {
         }
     }
 
+    /// Whether a store is known to be corrupt that can be restored.
+    boolean hasCorruptStore() {
+        for (HeldTask each : held.values()) if (each.task.corruption() != null) return true;
+        return false;
+    }
+
+    /// Whether these are the tasks that the thread is to run, as far as it has been told by [#assign].
+    boolean isAssigned(Map<TaskId, Set<TopicPartition>> tasks) {
+        return active.equals(tasks);
+    }
+
     /// Drops tasks whose state is not what it should be, to open them anew. Under exactly-once all that run go with
     /// them, for one transaction has what they all did.
+    ///
+    /// @param corrupted tasks that lose all their state. Other tasks lose only the stores that were found corrupt
     void revive(Set<TaskId> corrupted) {
         isWaiting = true;
         for (HeldTask each : List.copyOf(held.values())) {
             if (corrupted.contains(each.id)) wipe(each);
+            else if (each.task.corruption() != null) rebuild(each);
             else if (each.isRunning() && application.config().exactlyOnce()) close(each, false);
         }
+    }
+
+    private void rebuild(HeldTask task) {
+        close(task, false);
+        rebuilds.note(task.id, task.task.corruption(), application.world().clock().nowMs());
     }
 
     /// Counts a record that a task has lost on its way out, if the task is still here.

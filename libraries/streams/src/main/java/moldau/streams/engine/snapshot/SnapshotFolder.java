@@ -149,7 +149,7 @@ public final class SnapshotFolder {
         Path written = Files.write(incoming(task).resolve(UNSYNCED), directories);
         force(written);
         Files.move(written, note, StandardCopyOption.ATOMIC_MOVE);
-        forceNames(of(task));
+        Trees.forceNames(of(task));
         List<Path> files = new ArrayList<>();
         for (String each : directories) {
             Path store = of(task).resolve(each);
@@ -165,7 +165,7 @@ public final class SnapshotFolder {
     /// Returns when installed files are on the disk for good. The task may be open meanwhile.
     public void sync(TaskId task, List<Path> files) throws IOException {
         for (Path each : files) force(each);
-        for (Path each : files.stream().map(Path::getParent).distinct().toList()) forceNames(each);
+        for (Path each : files.stream().map(Path::getParent).distinct().toList()) Trees.forceNames(each);
         Files.deleteIfExists(of(task).resolve(UNSYNCED));
     }
 
@@ -175,14 +175,6 @@ public final class SnapshotFolder {
             channel.force(true);
         } catch (NoSuchFileException _) {
             // What is gone need not last.
-        }
-    }
-
-    private static void forceNames(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        } catch (IOException _) {
-            // Windows opens no directory, and keeps names safe by itself.
         }
     }
 

@@ -2,12 +2,16 @@ package moldau.streams.engine.store;
 
 import static moldau.streams.engine.store.PackedPages.NOWHERE;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -44,6 +48,8 @@ final class CachedEntries {
     private final LongSupplier latestBelow;
     /// Null until somebody asks for a range: most stores are never asked for one.
     private NavigableSet<Bytes> sorted;
+    /// Those that read from the cache still. A program may never close them.
+    private final Set<InOrder> ranges = Collections.newSetFromMap(new WeakHashMap<>());
     /// No entry before it is dirty.
     private int firstDirty = NOWHERE;
     /// Notes of entries that have gone on.
@@ -246,6 +252,7 @@ final class CachedEntries {
 
     /// Gives up waste, or else the oldest entries up to the first change that waits.
     synchronized void shrink(long wantedBytes) {
+        detachRanges();
         long target = entries.bytes() - wantedBytes;
         if (isWasteful()) compact();
         while (entries.bytes() > target && entries.first() != NOWHERE) {
@@ -316,6 +323,7 @@ final class CachedEntries {
         drain.drained(key, value, origin, before);
         if (value == null) {
             synchronized (this) {
+                detachRanges();
                 entries.look(at);
                 if (!entries.isGone()) remove();
             }
@@ -350,12 +358,14 @@ final class CachedEntries {
         return found;
     }
 
-    /// Changes between both keys, as they are when the iterator comes to them. The value of a deleted key is null.
+    /// Changes between both keys. The value of a deleted key is null.
+    ///
+    /// Open it before the iterator of the store below, or a change that goes on between the two is in neither.
     ///
     /// @param from included; null is no bound
     /// @param to null is no bound
-    synchronized Iterator<KeyValue<Bytes, byte[]>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        if (CommittedReads.areAsked()) return Collections.emptyIterator();
+    synchronized InOrder range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (CommittedReads.areAsked()) return new InOrder(Collections.emptyIterator());
         if (sorted == null) {
             sorted = new ConcurrentSkipListSet<>();
             for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
@@ -366,40 +376,66 @@ final class CachedEntries {
         NavigableSet<Bytes> part = sorted;
         if (from != null) part = part.tailSet(from, true);
         if (to != null) part = part.headSet(to, toIncluded);
-        return new InOrder(backwards ? part.descendingIterator() : part.iterator());
+        InOrder range = new InOrder(backwards ? part.descendingIterator() : part.iterator());
+        ranges.add(range);
+        return range;
     }
 
-    private final class InOrder implements Iterator<KeyValue<Bytes, byte[]>> {
-        private final Iterator<Bytes> keys;
-        private KeyValue<Bytes, byte[]> next;
+    /// Has the open ranges copy what they have yet to show, before entries leave the cache. The iterators of the store
+    /// below do not have what went on after they were opened. It changes the entry in hand.
+    private void detachRanges() {
+        if (ranges.isEmpty()) return;
+        for (InOrder each : ranges) each.readAll();
+        ranges.clear();
+    }
 
-        InOrder(Iterator<Bytes> keys) {
+    /// Reads entries as it comes to them, because most ranges are read for a few entries only.
+    final class InOrder implements Iterator<KeyValue<Bytes, byte[]>>, AutoCloseable {
+        private final Deque<KeyValue<Bytes, byte[]>> read = new ArrayDeque<>(1);
+        private Iterator<Bytes> keys;
+
+        private InOrder(Iterator<Bytes> keys) {
             this.keys = keys;
+        }
+
+        private void readNext() {
+            Bytes key = keys.next();
+            boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
+            if (isChange) read.add(new KeyValue<>(key, entries.value()));
+        }
+
+        private void readAll() {
+            while (keys.hasNext()) readNext();
+            keys = Collections.emptyIterator();
         }
 
         @Override
         public boolean hasNext() {
-            while (next == null && keys.hasNext()) {
-                Bytes key = keys.next();
-                synchronized (CachedEntries.this) {
-                    boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
-                    if (isChange) next = new KeyValue<>(key, entries.value());
-                }
+            synchronized (CachedEntries.this) {
+                while (read.isEmpty() && keys.hasNext()) readNext();
+                return !read.isEmpty();
             }
-            return next != null;
         }
 
         @Override
         public KeyValue<Bytes, byte[]> next() {
-            if (!hasNext()) throw new NoSuchElementException();
-            KeyValue<Bytes, byte[]> taken = next;
-            next = null;
-            return taken;
+            synchronized (CachedEntries.this) {
+                if (!hasNext()) throw new NoSuchElementException();
+                return read.remove();
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (CachedEntries.this) {
+                ranges.remove(this);
+            }
         }
     }
 
     synchronized void clear() {
         assert !isFlushing : "a store is closed by what its cache lets go on";
+        detachRanges();
         entries.clear();
         sorted = null;
         firstDirty = NOWHERE;

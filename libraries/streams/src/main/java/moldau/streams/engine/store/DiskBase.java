@@ -40,8 +40,10 @@ import org.rocksdb.WriteOptions;
 final class DiskBase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
+    /// Where a sorted file is written before the database takes it over.
+    private static final String FILLING = "filling.sst";
 
-    private final String store;
+    private final DiskErrors errors;
     private final File directory;
     private final DiskOptions options;
     private final WriteOptions writing;
@@ -84,12 +86,12 @@ final class DiskBase {
         RocksDB.loadLibrary();
     }
 
-    DiskBase(String store, File directory, DiskValues asked, Map<String, Object> configs, DiskMeters meters) {
+    DiskBase(DiskErrors errors, File directory, DiskValues asked, Map<String, Object> configs, DiskMeters meters) {
         ValueLayout layout = asked.kept();
-        this.store = store;
+        this.errors = errors;
         this.directory = directory;
         this.load = new DiskLoad(MemoryShares.of(configs));
-        this.options = new DiskOptions(store, configs, meters.statistics());
+        this.options = new DiskOptions(errors.store(), configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
         DiskFamilies opened = null;
         try {
@@ -100,7 +102,8 @@ final class DiskBase {
             offsets = opened.offsets;
             isOfFirstRelease = asked.areChanged() && DiskPosition.endsAtOnce(db.get(offsets, POSITION));
             values = isOfFirstRelease ? DiskValues.unchanged(layout) : asked;
-            opened.convert(store, writing);
+            opened.convert(errors.store(), writing);
+            deleteFilling();
         } catch (IOException | RocksDBException failed) {
             release(opened);
             throw error("open", failed);
@@ -124,12 +127,37 @@ final class DiskBase {
     /// and did not close the database, or left no offsets.
     boolean isUncertain() {
         byte[] status = note(STATUS);
-        return status == null ? !families.isEmpty(data) : Longs.at(status, 0) != 0;
+        return status == null ? !isEmpty(data) : Longs.at(status, 0) != 0;
+    }
+
+    /// Whether a version of Kafka Streams has filled it that keeps offsets in a `.checkpoint` file.
+    boolean lacksStatus() {
+        return note(STATUS) == null && !isEmpty(data);
+    }
+
+    private boolean isEmpty(ColumnFamilyHandle family) {
+        try {
+            return families.isEmpty(family);
+        } catch (RocksDBException failed) {
+            throw error("read", failed);
+        }
+    }
+
+    /// As [StoreFiles#verify].
+    void verify() {
+        long stamp = open.readLock();
+        try {
+            if (!closed) db.verifyChecksum();
+        } catch (RocksDBException failed) {
+            throw error("verify", failed);
+        } finally {
+            open.unlockRead(stamp);
+        }
     }
 
     /// Whether it was made, and nothing more came of it.
     boolean isUnused() {
-        return note(STATUS) == null && families.isEmpty(offsets) && families.isEmpty(data);
+        return note(STATUS) == null && isEmpty(offsets) && isEmpty(data);
     }
 
     /// From here on changes are made at once.
@@ -147,12 +175,17 @@ final class DiskBase {
         writing.setDisableWAL(false);
         if (Arrays.equals(note(STATUS), number(0))) return;
         // Other databases of the store may come to name later offsets, so this one must not be lost with the power.
-        writing.setSync(true);
+        trust(changelogOffsets);
+    }
+
+    /// Notes durably that the database has what its changelogs have up to these offsets.
+    void trust(Map<TopicPartition, Long> changelogOffsets) {
+        writing.setDisableWAL(false).setSync(true);
         write(batch -> {
             batch.put(offsets, STATUS, number(0));
             addOffsets(batch, changelogOffsets);
         });
-        writing.setSync(false);
+        writing.setSync(false).setDisableWAL(waitingBytesMax == 0);
     }
 
     private static byte[] number(long value) {
@@ -226,13 +259,20 @@ final class DiskBase {
 
     private void ingest(List<KeyValue<byte[], byte[]>> sorted) {
         mustBeOpen();
-        String file = new File(directory, "filling.sst").getPath();
+        String file = new File(directory, FILLING).getPath();
         try (IngestExternalFileOptions taking = new IngestExternalFileOptions().setMoveFiles(true)) {
+            deleteFilling();
             DiskLoad.write(sorted, file, options.whole());
             db.ingestExternalFile(data, List.of(file), taking);
-        } catch (RocksDBException failed) {
+        } catch (IOException | RocksDBException failed) {
             throw error("fill", failed);
         }
+    }
+
+    /// RocksDB takes a file over by a hard link and then removes the first name. If that name is left, by a crash for
+    /// example, it is a second name of a live table, and writing to it would overwrite that table.
+    private void deleteFilling() throws IOException {
+        Files.deleteIfExists(new File(directory, FILLING).toPath());
     }
 
     private interface Batching {
@@ -282,7 +322,7 @@ final class DiskBase {
                 stored = db.newIterator(data);
                 waiting = uncommitted.range(from, to, backwards);
             }
-            DiskEntries entries = new DiskEntries(stored, from, to, backwards, values, iterators::remove);
+            DiskEntries entries = new DiskEntries(stored, from, to, backwards, values, errors, iterators::remove);
             iterators.add(entries);
             return waiting == null ? entries : entries.below(waiting);
         } finally {
@@ -293,7 +333,7 @@ final class DiskBase {
     /// A closed database must not be touched: that ends the whole process.
     private void mustBeOpen() {
         if (closed) {
-            throw new InvalidStateStoreException("Store " + store + " is currently closed");
+            throw new InvalidStateStoreException("Store " + errors.store() + " is currently closed");
         }
     }
 
@@ -479,9 +519,7 @@ final class DiskBase {
     void destroy() {
         end(End.DELETED);
         try {
-            // Without this file the rest is known to be no database, if the process ends before it is gone.
-            Files.deleteIfExists(directory.toPath().resolve(DiskFamilies.CURRENT));
-            Trees.delete(directory.toPath());
+            DiskFamilies.delete(directory);
         } catch (IOException failed) {
             throw error("delete", failed);
         }
@@ -492,15 +530,16 @@ final class DiskBase {
         long stamp = open.writeLock();
         try {
             if (closed) return;
-            if (end == End.DELETED) load.forget();
-            else settle();
-            closed = true;
-            OpenBases.ALL.remove(this);
-            for (DiskEntries each : List.copyOf(iterators)) each.close();
-            uncommitted.clear();
+            End how = errors.isGivenUp() ? End.DELETED : end;
             try {
-                finish(end);
+                if (how != End.DELETED) settle();
+                finish(how);
             } finally {
+                closed = true;
+                load.forget();
+                OpenBases.ALL.remove(this);
+                for (DiskEntries each : List.copyOf(iterators)) each.close();
+                uncommitted.clear();
                 release(families);
             }
         } finally {
@@ -525,7 +564,6 @@ final class DiskBase {
     }
 
     private ProcessorStateException error(String what, Exception cause) {
-        return new ProcessorStateException("Could not " + what + " store " + store + " in "
-                + directory + ": " + cause.getMessage(), cause);
+        return errors.of(what, cause);
     }
 }

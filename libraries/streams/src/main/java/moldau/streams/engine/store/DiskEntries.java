@@ -9,6 +9,7 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.state.KeyValueIterator;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /// Entries of a database. Must be closed, or it stays in memory until the database is.
@@ -18,12 +19,16 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
     private final byte[] to;
     private final boolean backwards;
     private final DiskValues values;
+    private final DiskErrors errors;
     private final Consumer<DiskEntries> onClose;
     private KeyValue<Bytes, byte[]> next;
+    /// Why the entry after the last one could not be read; null if nothing has failed.
+    private RocksDBException failure;
     private boolean closed;
 
     DiskEntries(RocksIterator inner, byte[] from, byte[] to, boolean backwards, DiskValues values,
-            Consumer<DiskEntries> onClose) {
+            DiskErrors errors, Consumer<DiskEntries> onClose) {
+        this.errors = errors;
         this.values = values;
         this.inner = inner;
         this.from = from;
@@ -60,7 +65,15 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
 
     private void read() {
         next = null;
-        if (!inner.isValid()) return;
+        if (!inner.isValid()) {
+            // RocksDB ends an iterator at an error as it does at the end of the data.
+            try {
+                inner.status();
+            } catch (RocksDBException failed) {
+                failure = failed;
+            }
+            return;
+        }
         byte[] key = inner.key();
         boolean inside = backwards ? from == null || Arrays.compareUnsigned(key, from) >= 0
                 : to == null || Arrays.compareUnsigned(key, to) <= 0;
@@ -72,6 +85,7 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
         if (closed) {
             throw new InvalidStateStoreException("The iterator, or its store, is closed");
         }
+        if (failure != null) throw errors.of("read", failure);
         return next != null;
     }
 

@@ -4,10 +4,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.errors.ProcessorStateException;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -34,6 +36,10 @@ import org.rocksdb.WriteOptions;
 final class DiskFamilies {
     /// The file without which a directory has no database.
     static final String CURRENT = "CURRENT";
+    /// Ends the names of table files.
+    static final String TABLE = ".sst";
+    /// What [#CURRENT] is called while its database is being deleted.
+    private static final String DELETING = CURRENT + Trees.GOING;
 
     private final File directory;
     private final ValueLayout layout;
@@ -46,10 +52,10 @@ final class DiskFamilies {
         this.directory = directory;
         this.layout = layout;
         // What is there without that file is left of a database that was being made or deleted.
-        if (!new File(directory, CURRENT).exists()) Trees.delete(directory.toPath());
+        if (!new File(directory, CURRENT).exists()) delete(directory);
         Files.createDirectories(directory.toPath());
         List<String> names = new ArrayList<>(List.of("default"));
-        for (String existing : existing()) {
+        for (String existing : names(directory)) {
             if (!names.contains(existing)) names.add(existing);
         }
         for (String needed : List.of(family(layout), "offsets")) {
@@ -70,12 +76,43 @@ final class DiskFamilies {
     }
 
     /// All families must be opened, also those of other formats.
-    private List<String> existing() throws RocksDBException {
+    static List<String> names(File directory) throws RocksDBException {
         if (!new File(directory, CURRENT).exists()) return List.of();
         try (Options any = new Options()) {
             return RocksDB.listColumnFamilies(any, directory.getPath()).stream()
                     .map(name -> new String(name, StandardCharsets.UTF_8)).toList();
         }
+    }
+
+    /// The directory of a store is a database itself, or has one for each stretch of time.
+    static List<File> databases(File store) {
+        if (new File(store, CURRENT).exists()) return List.of(store);
+        File[] inside = store.listFiles(File::isDirectory);
+        return inside == null ? List.of() : List.of(inside);
+    }
+
+    /// What the table files of a database take.
+    static long tableBytes(File directory) {
+        File[] tables = directory.listFiles((_, name) -> name.endsWith(TABLE));
+        return tables == null ? 0 : Stream.of(tables).mapToLong(File::length).sum();
+    }
+
+    /// Whether a database has lost the file that names its content. One that was being made has no table files yet.
+    static boolean hasLostCurrent(File directory) {
+        return !new File(directory, CURRENT).exists() && !new File(directory, DELETING).exists()
+                && tableBytes(directory) > 0;
+    }
+
+    /// Deletes a database that is closed. Whenever the process ends, the rest is known to be neither a database nor a
+    /// corrupt one.
+    static void delete(File directory) throws IOException {
+        File current = new File(directory, CURRENT);
+        if (current.exists()) {
+            Files.move(current.toPath(), new File(directory, DELETING).toPath(), StandardCopyOption.ATOMIC_MOVE);
+        }
+        File[] tables = directory.listFiles((_, name) -> name.endsWith(TABLE));
+        if (tables != null) for (File each : tables) Files.deleteIfExists(each.toPath());
+        Trees.delete(directory.toPath());
     }
 
     private static String family(ValueLayout layout) {
@@ -106,15 +143,17 @@ final class DiskFamilies {
                             other.timestamp(old, -1), new RecordHeaders()));
                     db.delete(from, writing, entries.key());
                 }
+                entries.status();
             }
             // Done again after a crash, it would put old values over those of later commits.
             flush();
         }
     }
 
-    boolean isEmpty(ColumnFamilyHandle family) {
+    boolean isEmpty(ColumnFamilyHandle family) throws RocksDBException {
         try (RocksIterator entries = db.newIterator(family)) {
             entries.seekToFirst();
+            entries.status();
             return !entries.isValid();
         }
     }

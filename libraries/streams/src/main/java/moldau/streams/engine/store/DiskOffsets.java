@@ -2,14 +2,10 @@ package moldau.streams.engine.store;
 
 import java.io.File;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.client.TopicPartition;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.LoggerFactory;
@@ -31,14 +27,15 @@ public final class DiskOffsets {
         } catch (NoClassDefFoundError _) {
             return Map.of();
         }
+        Map<TopicPartition, Long> checkpointed = CheckpointFiles.read(taskDirectory);
+        if (checkpointed != null) checkpointed.forEach(offsets::putIfAbsent);
         return offsets;
     }
 
     /// The offset that all databases of one store have reached; null if one of them names none.
     public static Long ofStore(File directory, TopicPartition changelog) {
-        boolean isDatabase = new File(directory, DiskFamilies.CURRENT).exists();
         Long least = null;
-        for (File database : isDatabase ? new File[] {directory} : inside(directory)) {
+        for (File database : DiskFamilies.databases(directory)) {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             read(database, offsets);
             Long offset = offsets.get(changelog);
@@ -55,12 +52,8 @@ public final class DiskOffsets {
 
     private static void read(File database, Map<TopicPartition, Long> offsets) {
         if (!new File(database, DiskFamilies.CURRENT).exists()) return;
-        List<ColumnFamilyDescriptor> families = List.of(
-                new ColumnFamilyDescriptor("default".getBytes(StandardCharsets.UTF_8)),
-                new ColumnFamilyDescriptor("offsets".getBytes(StandardCharsets.UTF_8)));
-        List<ColumnFamilyHandle> handles = new ArrayList<>();
-        try (RocksDB db = RocksDB.openReadOnly(database.getPath(), families, handles);
-                RocksIterator entries = db.newIterator(handles.get(1))) {
+        try (DiskReadOnly db = new DiskReadOnly(database, List.of("default", "offsets"));
+                RocksIterator entries = db.entries(1)) {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 String name = new String(entries.key(), StandardCharsets.UTF_8);
                 int dash = name.lastIndexOf('-');
@@ -69,6 +62,7 @@ public final class DiskOffsets {
                         name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
                 offsets.merge(changelog, Longs.at(entries.value(), 0), Math::min);
             }
+            entries.status();
         } catch (RocksDBException | NumberFormatException unreadable) {
             // Whoever opens the store says what is wrong with it; here it only has no offset.
             LoggerFactory.getLogger(DiskOffsets.class)

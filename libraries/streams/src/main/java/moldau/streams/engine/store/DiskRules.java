@@ -1,13 +1,46 @@
 package moldau.streams.engine.store;
 
+import java.io.File;
 import java.util.Map;
+import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.processor.StateStoreContext;
 
 /// When what is on disk may be used.
 final class DiskRules {
+    /// A database up to this size is read whole when it is opened. A larger one would hold up the thread's other tasks,
+    /// and RocksDB verifies each block when it is read or compacted.
+    private static final long VERIFIED_BYTES_MAX = 64 << 20;
+
     private DiskRules() {}
+
+    /// Opens a database that may be there from before, and checks it.
+    ///
+    /// @param opening opens the database in `directory`
+    /// @throws CorruptStoreException if it is corrupt; it is closed then
+    static DiskBase openChecked(File directory, StoreRecovery recovery, DiskErrors errors, Supplier<DiskBase> opening) {
+        if (DiskFamilies.hasLostCurrent(directory)) throw errors.corruption("the file CURRENT is missing", null);
+        DiskBase base = opening.get();
+        try {
+            // A store that nothing can restore is of more use with a bad block than not at all.
+            if (recovery.isRebuildable() && DiskFamilies.tableBytes(directory) <= VERIFIED_BYTES_MAX) base.verify();
+            if (recovery.checkpointed() != null && base.lacksStatus()) base.trust(recovery.checkpointed());
+            return base;
+        } catch (RuntimeException failure) {
+            throw abandoned(base, failure);
+        }
+    }
+
+    /// Closes a database that nobody else knows of yet, which would otherwise stay locked while the process lives.
+    static RuntimeException abandoned(DiskBase base, RuntimeException failure) {
+        try {
+            base.abandon();
+        } catch (RuntimeException also) {
+            failure.addSuppressed(also);
+        }
+        return failure;
+    }
 
     /// Under exactly-once, content may hold changes of a transaction that was never committed,
     /// unless its status says otherwise.

@@ -48,6 +48,7 @@ final class DiskSegments implements StoreFiles {
     private Map<TopicPartition, Long> offsets = Map.of();
     private volatile boolean isOpen;
     private DiskMeters meters;
+    private DiskErrors errors;
 
     /// @param showsLast whether entries are shown that are exactly as old as the retention, as
     ///     those of windows ordered by time are
@@ -65,6 +66,8 @@ final class DiskSegments implements StoreFiles {
         progress.follow(context, name);
         meters = new DiskMeters(context, name, segments::values);
         directory = new File(context.stateDir(), name);
+        StoreRecovery recovery = StoreRecovery.of(context);
+        errors = new DiskErrors(name, directory, recovery);
         isOpen = true;
         if (context instanceof StoreContext own) own.keeps(this);
         String[] found = directory.list();
@@ -74,10 +77,11 @@ final class DiskSegments implements StoreFiles {
             String start = each.substring(name.length() + 1);
             if (!start.chars().allMatch(Character::isDigit)) continue;
             long id = Long.parseLong(start) / segmentMs;
-            DiskBase segment = base(id);
+            DiskBase segment =
+                    DiskRules.openChecked(new File(directory, fileName(id)), recovery, errors, () -> base(id));
+            segments.put(id, segment);
             // Under another name it stands for one of another interval, and its lack of an offset has all read again.
-            if (each.equals(fileName(id)) && segment.isUnused()) segment.destroy();
-            else segments.put(id, segment);
+            if (each.equals(fileName(id)) && segment.isUnused()) segments.remove(id).destroy();
         }
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
             // The reason goes last, so that it is found again if the process ends meanwhile.
@@ -92,7 +96,7 @@ final class DiskSegments implements StoreFiles {
     }
 
     private DiskBase base(long id) {
-        return new DiskBase(name, new File(directory, fileName(id)), values, context.appConfigs(), meters);
+        return new DiskBase(errors, new File(directory, fileName(id)), values, context.appConfigs(), meters);
     }
 
     private String fileName(long id) {
@@ -120,7 +124,11 @@ final class DiskSegments implements StoreFiles {
         DiskBase segment = segments.get(id);
         if (segment == null) {
             segment = base(id);
-            DiskRules.begin(context, segment, offsets);
+            try {
+                DiskRules.begin(context, segment, offsets);
+            } catch (RuntimeException failure) {
+                throw DiskRules.abandoned(segment, failure);
+            }
             segments.put(id, segment);
         }
         return segment;
@@ -211,6 +219,11 @@ final class DiskSegments implements StoreFiles {
     }
 
     @Override
+    public void verify() {
+        all().values().forEach(DiskBase::verify);
+    }
+
+    @Override
     public Path directory() {
         return directory.toPath();
     }
@@ -262,9 +275,18 @@ final class DiskSegments implements StoreFiles {
 
     private void end(Consumer<DiskBase> how) {
         isOpen = false;
-        all().values().forEach(how);
+        RuntimeException first = null;
+        for (DiskBase each : all().values()) {
+            try {
+                how.accept(each);
+            } catch (RuntimeException failure) {
+                // The other databases would stay locked for as long as the process lives.
+                if (first == null) first = failure;
+            }
+        }
         segments.clear();
         expired.clear();
+        if (first != null) throw first;
     }
 
     StorePosition progress() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
@@ -20,15 +21,22 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
         AtomicReference<DiskBase> shown = new AtomicReference<>();
         DiskMeters meters =
                 new DiskMeters(context, name, () -> isOpen.getAsBoolean() ? List.of(shown.get()) : List.of());
-        DiskBase base = new DiskBase(name, directory, values, context.appConfigs(), meters);
-        if (DiskRules.mustBeWiped(context, base)) {
-            base.destroy();
-            base = new DiskBase(name, directory, values, context.appConfigs(), meters);
+        StoreRecovery recovery = StoreRecovery.of(context);
+        DiskErrors errors = new DiskErrors(name, directory, recovery);
+        Supplier<DiskBase> opening = () -> new DiskBase(errors, directory, values, context.appConfigs(), meters);
+        DiskBase base = DiskRules.openChecked(directory, recovery, errors, opening);
+        try {
+            if (DiskRules.mustBeWiped(context, base)) {
+                base.destroy();
+                base = opening.get();
+            }
+            shown.set(base);
+            progress.merge(base.position());
+            progress.committed(progress.position());
+            DiskRules.begin(context, base, Map.of());
+        } catch (RuntimeException failure) {
+            throw DiskRules.abandoned(base, failure);
         }
-        shown.set(base);
-        progress.merge(base.position());
-        progress.committed(progress.position());
-        DiskRules.begin(context, base, Map.of());
         if (context instanceof StoreContext own) own.keeps(new DiskSingle(base, directory.toPath(), progress));
         return base;
     }
@@ -63,6 +71,11 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
     @Override
     public void hurry() {
         base.hurry();
+    }
+
+    @Override
+    public void verify() {
+        base.verify();
     }
 
     @Override

@@ -3,6 +3,7 @@ package moldau.streams.engine.store;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
@@ -127,37 +128,38 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
-        return merged(inner.range(from, to), from, to, true, false);
+        return merged(() -> inner.range(from, to), from, to, true, false);
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> reverseRange(Bytes from, Bytes to) {
-        return merged(inner.reverseRange(from, to), from, to, true, true);
+        return merged(() -> inner.reverseRange(from, to), from, to, true, true);
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> all() {
-        return merged(inner.all(), null, null, true, false);
+        return merged(inner::all, null, null, true, false);
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> reverseAll() {
-        return merged(inner.reverseAll(), null, null, true, true);
+        return merged(inner::reverseAll, null, null, true, true);
     }
 
     @Override
     public <PS extends Serializer<P>, P> KeyValueIterator<Bytes, byte[]> prefixScan(
             P prefix, PS prefixKeySerializer) {
         Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
-        return merged(inner.prefixScan(prefix, prefixKeySerializer), from, Ranges.after(from),
+        return merged(() -> inner.prefixScan(prefix, prefixKeySerializer), from, Ranges.after(from),
                 false, false);
     }
 
-    private KeyValueIterator<Bytes, byte[]> merged(KeyValueIterator<Bytes, byte[]> stored,
+    private KeyValueIterator<Bytes, byte[]> merged(Supplier<KeyValueIterator<Bytes, byte[]>> stored,
             Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        if (held == null || from != null && to != null && from.compareTo(to) > 0) return stored;
-        return new Merged<>(stored, held.range(from, to, toIncluded, backwards),
-                backwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
+        if (held == null || from != null && to != null && from.compareTo(to) > 0) return stored.get();
+        CachedEntries.InOrder above = held.range(from, to, toIncluded, backwards);
+        return new Merged<>(stored.get(), above, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder(),
+                above::close);
     }
 
     @Override

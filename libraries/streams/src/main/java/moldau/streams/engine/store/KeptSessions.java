@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
@@ -180,21 +181,21 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
             var found = cached(disk, key, earliestSessionEndTime, latestSessionStartTime);
             if (found != null) return found;
         }
-        return one(inner.findSessions(key, earliestSessionEndTime, latestSessionStartTime),
+        return one(() -> inner.findSessions(key, earliestSessionEndTime, latestSessionStartTime),
                 key, earliestSessionEndTime, latestSessionStartTime, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        return one(inner.backwardFindSessions(key, earliestSessionEndTime, latestSessionStartTime),
+        return one(() -> inner.backwardFindSessions(key, earliestSessionEndTime, latestSessionStartTime),
                 key, earliestSessionEndTime, latestSessionStartTime, true);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             Bytes keyFrom, Bytes keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
-        return merged(inner.findSessions(
+        return merged(() -> inner.findSessions(
                 keyFrom, keyTo, earliestSessionEndTime, latestSessionStartTime), within(keyFrom,
                 keyTo, earliestSessionEndTime, latestSessionStartTime),
                 order(keyFrom != null, false));
@@ -203,7 +204,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
             Bytes keyFrom, Bytes keyTo, long earliestSessionEndTime, long latestSessionStartTime) {
-        return merged(inner.backwardFindSessions(
+        return merged(() -> inner.backwardFindSessions(
                 keyFrom, keyTo, earliestSessionEndTime, latestSessionStartTime), within(keyFrom,
                 keyTo, earliestSessionEndTime, latestSessionStartTime),
                 order(keyFrom != null, true));
@@ -212,7 +213,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
-        return merged(inner.findSessions(earliestSessionEndTime, latestSessionEndTime),
+        return merged(() -> inner.findSessions(earliestSessionEndTime, latestSessionEndTime),
                 session -> session.window().end() >= earliestSessionEndTime
                         && session.window().end() <= latestSessionEndTime,
                 order(false, false));
@@ -220,24 +221,24 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(Bytes key) {
-        return one(inner.fetch(key), key, 0, Long.MAX_VALUE, false);
+        return one(() -> inner.fetch(key), key, 0, Long.MAX_VALUE, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes key) {
-        return one(inner.backwardFetch(key), key, 0, Long.MAX_VALUE, true);
+        return one(() -> inner.backwardFetch(key), key, 0, Long.MAX_VALUE, true);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(Bytes keyFrom, Bytes keyTo) {
-        return merged(inner.fetch(keyFrom, keyTo),
+        return merged(() -> inner.fetch(keyFrom, keyTo),
                 within(keyFrom, keyTo, 0, Long.MAX_VALUE),
                 order(keyFrom != null, false));
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes keyFrom, Bytes keyTo) {
-        return merged(inner.backwardFetch(keyFrom, keyTo),
+        return merged(() -> inner.backwardFetch(keyFrom, keyTo),
                 within(keyFrom, keyTo, 0, Long.MAX_VALUE),
                 order(keyFrom != null, true));
     }
@@ -250,11 +251,12 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
                 && (keyTo == null || session.key().compareTo(keyTo) <= 0);
     }
 
-    /// One key's sessions: those held back lie together.
+    /// One key's sessions: those held back lie together. The cache is read first, here and below: a change that goes
+    /// on meanwhile is in the store by then.
     private KeyValueIterator<Windowed<Bytes>, byte[]> one(
-            KeyValueIterator<Windowed<Bytes>, byte[]> stored, Bytes key, long earliestEnd,
+            Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored, Bytes key, long earliestEnd,
             long latestStart, boolean backwards) {
-        if (held == null) return stored;
+        if (held == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
         for (CachedEntries.Session each : held.sessions(key)) {
             if (each.isCopy() || each.end() < earliestEnd || each.start() > latestStart) continue;
@@ -264,9 +266,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     }
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
-            KeyValueIterator<Windowed<Bytes>, byte[]> stored,
+            Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored,
             Predicate<Windowed<Bytes>> wanted, Comparator<Windowed<Bytes>> order) {
-        if (held == null) return stored;
+        if (held == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
         for (KeyValue<byte[], byte[]> each : held.changes(key -> wanted.test(SessionKey.read(key)))) {
             above.add(new KeyValue<>(SessionKey.read(each.key), each.value));
@@ -279,11 +281,12 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         return backwards ? order.reversed() : order;
     }
 
-    private KeyValueIterator<Windowed<Bytes>, byte[]> merged(KeyValueIterator<Windowed<Bytes>, byte[]> stored,
+    private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
+            Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored,
             List<KeyValue<Windowed<Bytes>, byte[]>> above, Comparator<Windowed<Bytes>> order) {
-        if (above.isEmpty()) return stored;
+        if (above.isEmpty()) return stored.get();
         above.sort(Comparator.comparing(entry -> entry.key, order));
-        return new Merged<>(stored, above.iterator(), order);
+        return new Merged<>(stored.get(), above.iterator(), order);
     }
 
     @Override

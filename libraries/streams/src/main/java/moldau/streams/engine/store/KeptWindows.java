@@ -2,9 +2,9 @@ package moldau.streams.engine.store;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
@@ -114,72 +114,73 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
 
     @Override
     public WindowStoreIterator<byte[]> fetch(Bytes key, long timeFrom, long timeTo) {
-        return merged(inner.fetch(key, timeFrom, timeTo), key, timeFrom, timeTo, false);
+        return merged(() -> inner.fetch(key, timeFrom, timeTo), key, timeFrom, timeTo, false);
     }
 
     @Override
     public WindowStoreIterator<byte[]> backwardFetch(Bytes key, long timeFrom, long timeTo) {
-        return merged(inner.backwardFetch(key, timeFrom, timeTo), key, timeFrom, timeTo, true);
+        return merged(() -> inner.backwardFetch(key, timeFrom, timeTo), key, timeFrom, timeTo, true);
     }
 
-    private WindowStoreIterator<byte[]> merged(WindowStoreIterator<byte[]> stored, Bytes key,
+    /// The cache is read first, here and below: a change that goes on meanwhile is in the store by then.
+    private WindowStoreIterator<byte[]> merged(Supplier<WindowStoreIterator<byte[]>> stored, Bytes key,
             long timeFrom, long timeTo, boolean backwards) {
-        if (held == null || timeTo < timeFrom) return stored;
-        Iterator<KeyValue<Bytes, byte[]>> range = held.range(
-                WindowKey.of(key, Math.max(0, timeFrom), 0), WindowKey.of(key, timeTo, 0),
-                true, backwards);
+        if (held == null || timeTo < timeFrom) return stored.get();
         List<KeyValue<Long, byte[]>> above = new ArrayList<>();
-        while (range.hasNext()) {
-            KeyValue<Bytes, byte[]> entry = range.next();
-            byte[] bytes = entry.key.get();
-            // Longer keys may lie between.
-            if (bytes.length == key.get().length + WindowKey.SUFFIX_BYTES) {
-                above.add(new KeyValue<>(WindowKey.start(bytes), entry.value));
+        try (CachedEntries.InOrder range = held.range(
+                WindowKey.of(key, Math.max(0, timeFrom), 0), WindowKey.of(key, timeTo, 0), true, backwards)) {
+            while (range.hasNext()) {
+                KeyValue<Bytes, byte[]> entry = range.next();
+                byte[] bytes = entry.key.get();
+                // Longer keys may lie between.
+                if (bytes.length == key.get().length + WindowKey.SUFFIX_BYTES) {
+                    above.add(new KeyValue<>(WindowKey.start(bytes), entry.value));
+                }
             }
         }
-        if (above.isEmpty()) return stored;
-        return new Starts<>(new Merged<>(stored, above.iterator(),
+        if (above.isEmpty()) return stored.get();
+        return new Starts<>(new Merged<>(stored.get(), above.iterator(),
                 backwards ? Comparator.reverseOrder() : Comparator.naturalOrder()));
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(
             Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
-        return merged(inner.fetch(keyFrom, keyTo, timeFrom, timeTo), keyFrom, keyTo,
+        return merged(() -> inner.fetch(keyFrom, keyTo, timeFrom, timeTo), keyFrom, keyTo,
                 timeFrom, timeTo, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(
             Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo) {
-        return merged(inner.backwardFetch(keyFrom, keyTo, timeFrom, timeTo), keyFrom, keyTo,
+        return merged(() -> inner.backwardFetch(keyFrom, keyTo, timeFrom, timeTo), keyFrom, keyTo,
                 timeFrom, timeTo, true);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> fetchAll(long timeFrom, long timeTo) {
-        return merged(inner.fetchAll(timeFrom, timeTo), null, null, timeFrom, timeTo, false);
+        return merged(() -> inner.fetchAll(timeFrom, timeTo), null, null, timeFrom, timeTo, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetchAll(long timeFrom, long timeTo) {
-        return merged(inner.backwardFetchAll(timeFrom, timeTo), null, null, timeFrom, timeTo, true);
+        return merged(() -> inner.backwardFetchAll(timeFrom, timeTo), null, null, timeFrom, timeTo, true);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> all() {
-        return merged(inner.all(), null, null, 0, Long.MAX_VALUE, false);
+        return merged(inner::all, null, null, 0, Long.MAX_VALUE, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardAll() {
-        return merged(inner.backwardAll(), null, null, 0, Long.MAX_VALUE, true);
+        return merged(inner::backwardAll, null, null, 0, Long.MAX_VALUE, true);
     }
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
-            KeyValueIterator<Windowed<Bytes>, byte[]> stored, Bytes keyFrom, Bytes keyTo,
+            Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored, Bytes keyFrom, Bytes keyTo,
             long timeFrom, long timeTo, boolean backwards) {
-        if (held == null) return stored;
+        if (held == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
         for (KeyValue<byte[], byte[]> entry : held.changes(
                 each -> WindowKey.start(each) >= timeFrom && WindowKey.start(each) <= timeTo)) {
@@ -189,12 +190,12 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
                         WindowKey.windowed(key, WindowKey.start(entry.key), traits.windowSize()), entry.value));
             }
         }
-        if (above.isEmpty()) return stored;
+        if (above.isEmpty()) return stored.get();
         Comparator<Windowed<Bytes>> order =
                 WindowOrders.windows(traits, persistent(), keyFrom != null);
         if (backwards) order = order.reversed();
         above.sort(Comparator.comparing(entry -> entry.key, order));
-        return new Merged<>(stored, above.iterator(), order);
+        return new Merged<>(stored.get(), above.iterator(), order);
     }
 
     @Override

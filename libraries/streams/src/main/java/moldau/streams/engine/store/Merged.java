@@ -11,12 +11,20 @@ final class Merged<K> implements KeyValueIterator<K, byte[]> {
     private final KeyValueIterator<K, byte[]> stored;
     private final Iterator<KeyValue<K, byte[]>> held;
     private final Comparator<K> order;
+    private final Runnable onClose;
     private KeyValue<K, byte[]> heldNext;
     private KeyValue<K, byte[]> next;
 
     /// @param held entries whose value is null hide those of the store
     Merged(KeyValueIterator<K, byte[]> stored, Iterator<KeyValue<K, byte[]>> held,
             Comparator<K> order) {
+        this(stored, held, order, () -> { });
+    }
+
+    /// @param onClose lets go of `held`
+    Merged(KeyValueIterator<K, byte[]> stored, Iterator<KeyValue<K, byte[]>> held, Comparator<K> order,
+            Runnable onClose) {
+        this.onClose = onClose;
         this.stored = stored;
         this.held = held;
         this.order = order;
@@ -60,6 +68,7 @@ final class Merged<K> implements KeyValueIterator<K, byte[]> {
 
     @Override
     public void close() {
+        onClose.run();
         stored.close();
     }
 }

@@ -60,6 +60,11 @@ public interface StoreContext extends StateStoreContext {
     /// Has the task commit the files of the store that is being opened. No layer above them can keep it from that.
     default void keeps(StoreFiles files) {}
 
+    /// For the store on disk that is being opened.
+    default StoreRecovery recovery() {
+        return StoreRecovery.NONE;
+    }
+
     /// What the changes of one database may take while they wait, if no commit can be made in time; 0 if nobody
     /// commits, so that they cannot wait.
     default long waitingBytesMax() {

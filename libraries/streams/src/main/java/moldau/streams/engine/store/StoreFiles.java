@@ -25,6 +25,11 @@ public interface StoreFiles {
     /// Tasks wait while the store closes, so it is to leave in the log what it would move to files of their own.
     void hurry();
 
+    /// Reads all table files and compares their checksums. Callable from any thread.
+    ///
+    /// @throws CorruptStoreException which the task hears of, too
+    void verify();
+
     /// Where all its files are, and no others.
     Path directory();
 

@@ -1,6 +1,7 @@
 package moldau.streams.engine.store;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/// Deletes directories with all that is in them.
+/// Deletes directories with all that is in them, and makes their entries durable.
 public final class Trees {
     /// Ends the name of a directory that is being deleted.
     public static final String GOING = ".deleted";
@@ -18,11 +19,24 @@ public final class Trees {
     /// Leaves all of it or nothing under its name, whenever the process ends: some of a store's databases would be
     /// taken for the whole.
     public static void deleteAtOnce(Path tree) throws IOException {
-        Path going = tree.resolveSibling(tree.getFileName() + GOING);
+        deleteAtOnce(tree, tree.resolveSibling(tree.getFileName() + GOING));
+    }
+
+    /// @param going what the tree is called meanwhile
+    public static void deleteAtOnce(Path tree, Path going) throws IOException {
         delete(going);
         if (!Files.exists(tree)) return;
         Files.move(tree, going, StandardCopyOption.ATOMIC_MOVE);
         delete(going);
+    }
+
+    /// Flushes the names in a directory to disk.
+    public static void forceNames(Path directory) {
+        try (FileChannel channel = FileChannel.open(directory)) {
+            channel.force(true);
+        } catch (IOException _) {
+            // Windows opens no directory, and keeps names safe by itself.
+        }
     }
 
     /// @param tree may be missing

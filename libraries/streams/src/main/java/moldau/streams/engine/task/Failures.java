@@ -7,6 +7,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
@@ -68,6 +69,11 @@ final class Failures {
     ///
     /// @param record null if it was a punctuator
     void processing(String node, Record<?, ?> record, RuntimeException thrown) {
+        // The record is not at fault, so no handler may drop it: it is processed again when the store is restored.
+        if (task.corruption() != null) throw new Failed(task.corruption().getMessage(), thrown);
+        if (thrown instanceof CorruptStoreException global && global.isRebuildable()) {
+            throw new Failed(global.getMessage(), thrown);
+        }
         FailureSite place = place(node);
         ProcessingExceptionHandler.Response response;
         try {

@@ -15,6 +15,7 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.metrics.TaskMeters;
+import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
@@ -100,6 +101,17 @@ public final class StreamTask {
     /// Puts records of a changelog back, in order.
     public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
         stores.restore(store, records);
+    }
+
+    /// Null unless a store with a changelog has been found corrupt, by whichever thread. Then the task's work must not
+    /// be committed: closing the task deletes that store, and the next opening restores it.
+    public CorruptStoreException corruption() {
+        return stores.corruption();
+    }
+
+    /// Has the files of a store deleted when the task closes.
+    public void distrust(String store) {
+        stores.distrust(store);
     }
 
     /// The stores by name, for queries.
@@ -366,7 +378,8 @@ public final class StreamTask {
     public void close(boolean clean) {
         Cleanup cleanup = new Cleanup();
         cleanup.run(this::deactivate);
-        if (clean && !cleanup.hasFailed()) {
+        boolean isWritten = clean && stores.areAllTrusted();
+        if (isWritten && !cleanup.hasFailed()) {
             cleanup.run(() -> {
                 // What processors changed as they closed comes back from the changelog, if it ever gets there.
                 stores.release();
@@ -374,7 +387,7 @@ public final class StreamTask {
                 stores.commit();
             });
         }
-        cleanup.run(() -> stores.close(clean && !cleanup.hasFailed()));
+        cleanup.run(() -> stores.close(isWritten && !cleanup.hasFailed()));
         meters.close();
         cleanup.rethrow();
     }

@@ -2,6 +2,7 @@ package moldau.streams.engine.task;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Serde;
@@ -18,7 +21,9 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.CheckpointFiles;
 import moldau.streams.engine.store.CommittedReads;
+import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
@@ -26,6 +31,7 @@ import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.StorePosition;
+import moldau.streams.engine.store.StoreRecovery;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.engine.store.ValueLayout;
 import moldau.streams.engine.topology.SubTopology;
@@ -61,6 +67,9 @@ final class TaskStores implements StoreContext {
     private final Map<TopicPartition, Long> logged = new HashMap<>();
     /// Of the library's stores on disk, by store.
     private final Map<String, StoreFiles> files = new LinkedHashMap<>();
+    private final DistrustedStores distrusted;
+    /// As [CheckpointFiles#read] gives them, while the stores are being opened.
+    private Map<TopicPartition, Long> checkpointed;
     /// The name of the store that is being opened.
     private String opening;
 
@@ -80,9 +89,11 @@ final class TaskStores implements StoreContext {
                 : config.defaultValueSerde();
         this.directory = new File(
                 around.directory(), sub.id() == TopologyPlan.GLOBALS ? "global" : task.id().toString());
+        this.distrusted = new DistrustedStores(directory.toPath());
     }
 
     void open() {
+        checkpointed = CheckpointFiles.read(directory);
         for (StoreBuilder<?> builder : sub.stores().values()) {
             StateStore store = builder.build();
             stores.put(store.name(), store);
@@ -90,6 +101,58 @@ final class TaskStores implements StoreContext {
             opening = store.name();
             store.init(this, store);
         }
+        if (checkpointed != null) CheckpointFiles.delete(directory);
+        checkpointed = null;
+    }
+
+    @Override
+    public StoreRecovery recovery() {
+        String store = opening;
+        Set<TopicPartition> changelogs = restoredFrom(store);
+        return new StoreRecovery(!changelogs.isEmpty(), checkpointed(changelogs),
+                (its, found) -> distrusted.corrupt(store, its, found));
+    }
+
+    /// The partitions from which a store is restored.
+    private Set<TopicPartition> restoredFrom(String store) {
+        if (sub.id() == TopologyPlan.GLOBALS) {
+            Set<String> topics = sub.sourceTopicsOf(store);
+            return task.inputs().stream().filter(each -> topics.contains(each.topic())).collect(Collectors.toSet());
+        }
+        SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
+        return changelog == null ? Set.of() : Set.of(new TopicPartition(changelog.name(), task.id().partition()));
+    }
+
+    /// As in [StoreRecovery].
+    private Map<TopicPartition, Long> checkpointed(Set<TopicPartition> changelogs) {
+        if (changelogs.isEmpty()) {
+            // Kafka Streams writes no checkpoint for a task in which no store on disk has a changelog.
+            return checkpointed != null || !hasLoggedStoreOnDisk() ? Map.of() : null;
+        }
+        Map<TopicPartition, Long> its = new HashMap<>(checkpointed == null ? Map.of() : checkpointed);
+        its.keySet().retainAll(changelogs);
+        return its.isEmpty() ? null : its;
+    }
+
+    /// It looks at the directory, because not all stores have been built yet.
+    private boolean hasLoggedStoreOnDisk() {
+        return sub.changelogs().keySet().stream().anyMatch(
+                each -> new File(directory, each).exists() || new File(directory, "rocksdb/" + each).exists());
+    }
+
+    CorruptStoreException corruption() {
+        return distrusted.corruption();
+    }
+
+    /// As [StreamTask#distrust].
+    void distrust(String name) {
+        // Nobody knows which files belong to a store of the program's own.
+        Path unknown = stores.get(name).persistent() ? directory.toPath() : null;
+        distrusted.add(name, files.containsKey(name) ? files.get(name).directory() : unknown);
+    }
+
+    boolean areAllTrusted() {
+        return distrusted.isEmpty();
     }
 
     @Override
@@ -231,13 +294,16 @@ final class TaskStores implements StoreContext {
         List<StreamTask.ChangelogState> all = new ArrayList<>();
         sub.changelogs().forEach((name, changelog) -> {
             TopicPartition partition = new TopicPartition(changelog.name(), task.id().partition());
-            Long offset = logged.get(partition);
-            StateStore store = stores.get(name);
-            if (offset == null && store.managesOffsets()) offset = store.committedOffset(partition);
+            Long offset = distrusted.has(name) ? null : lastOffset(stores.get(name), partition);
             all.add(new StreamTask.ChangelogState(
                     name, partition, changelog.isSource(), offset == null ? -1 : offset));
         });
         return all;
+    }
+
+    private Long lastOffset(StateStore store, TopicPartition changelog) {
+        Long offset = logged.get(changelog);
+        return offset == null && store.managesOffsets() ? store.committedOffset(changelog) : offset;
     }
 
     void logged(Map<TopicPartition, Long> offsets) {
@@ -269,6 +335,7 @@ final class TaskStores implements StoreContext {
         for (StateStore store : stores.values()) {
             cleanup.run(!clean && store instanceof ManagedStore managed ? managed::abandon : store::close);
         }
+        cleanup.run(distrusted::delete);
         cleanup.rethrow();
     }
 

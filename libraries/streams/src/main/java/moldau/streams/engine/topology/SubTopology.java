@@ -81,7 +81,8 @@ public record SubTopology(int id, List<TopologyNode> nodes, Map<String, Topology
         return used;
     }
 
-    Set<String> sourceTopicsOf(String store) {
+    /// The topics that the content of a store comes from.
+    public Set<String> sourceTopicsOf(String store) {
         Map<String, TopologyNode> byName = new HashMap<>();
         for (TopologyNode node : nodes) byName.put(node.name(), node);
         Set<String> seen = new HashSet<>();

@@ -1,6 +1,7 @@
 package moldau.streams.engine.store;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -31,7 +31,8 @@ class DiskValuesTest {
     /// Opens the database, puts a value unless it is null, and says what is there then.
     private byte[] use(DiskValues values, byte[] value) {
         DiskBase.load();
-        DiskBase base = new DiskBase("store", directory.toFile(), values, Map.of(), DiskMeters.NONE);
+        DiskBase base = new DiskBase(new DiskErrors("store", directory.toFile(), StoreRecovery.NONE),
+                directory.toFile(), values, Map.of(), DiskMeters.NONE);
         try {
             if (value != null) base.put(KEY, value);
             base.commit(Map.of(), Position.emptyPosition());

@@ -26,8 +26,8 @@ class UncommittedTest {
     @Test
     void aRangeShowsWhatThereWasAtItsBeginning() {
         DiskBase.load();
-        DiskBase base = new DiskBase(
-                "store", directory.toFile(), DiskValues.unchanged(ValueLayout.PLAIN), Map.of(), DiskMeters.NONE);
+        DiskBase base = new DiskBase(new DiskErrors("store", directory.toFile(), StoreRecovery.NONE),
+                directory.toFile(), DiskValues.unchanged(ValueLayout.PLAIN), Map.of(), DiskMeters.NONE);
         base.hold(1 << 20, Map.of());
         Random random = new Random(3);
         TreeMap<Byte, Byte> model = new TreeMap<>();
