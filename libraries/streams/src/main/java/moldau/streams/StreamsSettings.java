@@ -10,6 +10,7 @@ import static moldau.base.settings.Setting.ofUnsetList;
 
 import java.io.File;
 import java.util.List;
+import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.streams.errors.DefaultProductionExceptionHandler;
@@ -282,7 +283,7 @@ public final class StreamsSettings {
                     .note("How long the directory of a task that moved away is kept."));
     public static final Setting<Long> STATE_CLEANUP_DIR_MAX_AGE_MS =
             TABLE.add(ofLong(StreamsConfig.STATE_CLEANUP_DIR_MAX_AGE_MS_CONFIG, -1).low()
-                    .note("Older task directories are deleted at start; -1: none."));
+                    .note("State that was not used for so long is deleted at the start; -1: none."));
     public static final Setting<String> STATE_DIR =
             TABLE.add(ofString(StreamsConfig.STATE_DIR_CONFIG,
                     System.getProperty("java.io.tmpdir") + File.separator + "kafka-streams").high()
@@ -321,6 +322,17 @@ public final class StreamsSettings {
     public static final Setting<Long> WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS =
             TABLE.add(ofLong(StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG, 86_400_000).low()
                     .note("How much longer than its store the changelog of windows is kept."));
+
+    /// Settings that are accepted and have no effect. An instance warns of those that it is given.
+    public static final IgnoredSettings IGNORED = IgnoredSettings.NONE
+            .and("there is only one version of the built-in metrics", BUILT_IN_METRICS_VERSION)
+            .and("the clients do not ask a broker to confirm its cluster id and node id", METADATA_CLUSTER_CHECK_ENABLE)
+            .and("Streams pushes no metrics to the brokers", ENABLE_METRICS_PUSH)
+            .and("stores on disk always keep changes apart until they are committed", ENABLE_TRANSACTIONAL_STATESTORES)
+            .and("the built-in assignor does not consider the racks of brokers; rack.aware.assignment.tags keeps"
+                    + " standby replicas apart", RACK_AWARE_ASSIGNMENT_STRATEGY, RACK_AWARE_ASSIGNMENT_TRAFFIC_COST,
+                    RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST)
+            .and("Streams sends no description of its topology to the brokers", TOPOLOGY_DESCRIPTION_PUSH_ENABLED);
 
     private StreamsSettings() {}
 }

@@ -3,7 +3,6 @@ package moldau.streams.engine.clients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -218,11 +217,6 @@ public final class InnerClients {
     /// Whether the threads have names in their group that outlast them: `group.instance.id`.
     public boolean isStatic() {
         return ofMembers.containsKey("group.instance.id");
-    }
-
-    /// Whether what goes to the brokers cannot be read on its way.
-    public boolean areEncrypted() {
-        return ofMembers.getOrDefault("security.protocol", "").toUpperCase(Locale.ROOT).contains("SSL");
     }
 
     /// Whether results go as soon as there is nothing else to do. Not if the program says how long they are to

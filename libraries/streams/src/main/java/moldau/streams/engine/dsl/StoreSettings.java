@@ -2,18 +2,21 @@ package moldau.streams.engine.dsl;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
 import moldau.streams.DslStoreFormat;
 import moldau.streams.StreamsConfig;
 import moldau.streams.state.BuiltInDslStoreSuppliers;
 import moldau.streams.state.DslStoreSuppliers;
+import org.slf4j.LoggerFactory;
 
 /// What the application's settings say of stores that the program did not choose itself.
 record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
     private static final String SUPPLIERS = StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG;
     private static final String TYPE = StreamsConfig.DEFAULT_DSL_STORE_CONFIG;
     private static final String FORMAT = StreamsConfig.DSL_STORE_FORMAT_CONFIG;
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     static StoreSettings of(Map<String, ?> settings) {
         return new StoreSettings(suppliers(settings), format(settings.get(FORMAT)));
@@ -32,6 +35,11 @@ record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
             return BuiltInDslStoreSuppliers.ROCKS_DB;
         }
         // Nobody asked for a disk, and the changelogs keep what is in memory.
+        if (type == null && !HAS_WARNED.getAndSet(true)) {
+            LoggerFactory.getLogger(StoreSettings.class).warn("The stores of the DSL are kept on the heap and restored"
+                    + " in full at each start, because org.rocksdb:rocksdbjni is not on the class path. Add it to keep"
+                    + " them on disk as Kafka Streams does, or set {}={}.", TYPE, StreamsConfig.IN_MEMORY);
+        }
         if (type == null || type.equals(StreamsConfig.IN_MEMORY)) {
             return BuiltInDslStoreSuppliers.IN_MEMORY;
         }

@@ -15,8 +15,8 @@ import moldau.streams.processor.TaskId;
 ///     are old when the leader looks at them
 /// @param snapshots `host:port` at which the instance has snapshots, with an empty host if that is the one from which
 ///     it talks to the brokers; empty if it has none
-/// @param key the instance's public key for snapshots; empty if it has none
-public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String snapshots, String key) {
+/// @param certificate the fingerprint of the instance's TLS certificate for snapshots; empty if it has none
+public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String snapshots, String certificate) {
     /// Of Kafka Streams, and of Moldau's first release.
     static final Announcement NONE = new Announcement(Mood.UNTOLD, Set.of(), Set.of(), "", "");
 
@@ -24,8 +24,10 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String
     private static final String MOOD = PREFIX + "mood";
     private static final String HAD = PREFIX + "had";
     private static final String READY = PREFIX + "ready";
-    private static final String SNAPSHOTS = PREFIX + "snapshots";
-    private static final String KEY = PREFIX + "key";
+    /// Instances that copy snapshots without TLS use the tags `moldau.snapshots` and `moldau.key`. So neither kind
+    /// calls the other, and both read their changelogs instead.
+    private static final String SNAPSHOTS = PREFIX + "tls.address";
+    private static final String CERTIFICATE = PREFIX + "tls.sha256";
 
     public enum Mood {
         UNTOLD,
@@ -37,8 +39,8 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String
     }
 
     public Map<String, String> tags() {
-        Map<String, String> tags = new TreeMap<>(
-                Map.of(MOOD, mood.name(), HAD, text(had), READY, text(ready), SNAPSHOTS, snapshots, KEY, key));
+        Map<String, String> tags = new TreeMap<>(Map.of(MOOD, mood.name(), HAD, text(had), READY, text(ready),
+                SNAPSHOTS, snapshots, CERTIFICATE, certificate));
         tags.values().removeIf(String::isEmpty);
         return tags;
     }
@@ -49,7 +51,7 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String
         Mood mood = Mood.UNTOLD;
         for (Mood each : Mood.values()) if (each.name().equals(tags.get(MOOD))) mood = each;
         return new Announcement(mood, tasks(tags.getOrDefault(HAD, "")), tasks(tags.getOrDefault(READY, "")),
-                tags.getOrDefault(SNAPSHOTS, ""), tags.getOrDefault(KEY, ""));
+                tags.getOrDefault(SNAPSHOTS, ""), tags.getOrDefault(CERTIFICATE, ""));
     }
 
     public static String text(Set<TaskId> tasks) {

@@ -28,6 +28,7 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
     private final ClientRegistry registry;
     private final RecordingLevel level;
     private final long windowMs;
+    private final int windowCount;
     /// The time by which windows turn, so that nobody has to read a clock to count.
     private volatile long nowMs;
 
@@ -36,6 +37,7 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
         this.registry = new ClientRegistry("kafka.streams", clientId, Map.of(), settings, Time.SYSTEM);
         this.level = registry.metrics().config().recordLevel();
         this.windowMs = registry.metrics().config().timeWindowMs();
+        this.windowCount = registry.metrics().config().samples();
     }
 
     /// For tasks on trial, which tell nobody outside.
@@ -56,6 +58,11 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
 
     long windowMs() {
         return windowMs;
+    }
+
+    /// `metrics.num.samples`.
+    int windowCount() {
+        return windowCount;
     }
 
     public RecordingLevel level() {

@@ -1,14 +1,16 @@
 package moldau.streams.engine.metrics;
 
+import java.util.List;
 import java.util.stream.Stream;
 import moldau.client.engine.metrics.MetricGroup;
 
-/// The least, the mean and the greatest of what was noted in the last one or two windows of time; NaN if nothing was.
+/// The least, the mean and the greatest of what was noted in the last few windows of time; NaN if nothing was.
 /// One thread notes. Others may read, and see a value late.
 public final class RecentValues {
     private final InstanceMetrics clock;
     private ValueWindow current = new ValueWindow(Long.MIN_VALUE);
-    private ValueWindow before = current;
+    /// The last `metrics.num.samples` windows, the current one first. It is replaced, never changed.
+    private volatile List<ValueWindow> windows = List.of();
     private long count;
     private double sum;
 
@@ -31,9 +33,9 @@ public final class RecentValues {
     public void note(double value) {
         ValueWindow window = current;
         if (clock.nowMs() >= window.endMs) {
-            before = window;
             window = new ValueWindow(clock.nowMs() + clock.windowMs());
             current = window;
+            windows = Stream.concat(Stream.of(window), windows.stream()).limit(clock.windowCount()).toList();
         }
         window.count++;
         window.sum += value;
@@ -53,8 +55,8 @@ public final class RecentValues {
     }
 
     private Stream<ValueWindow> recent() {
-        return Stream.of(before, current).distinct()
-                .filter(each -> each.count > 0 && each.endMs + clock.windowMs() > clock.nowMs());
+        long keptMs = (clock.windowCount() - 1) * clock.windowMs();
+        return windows.stream().filter(each -> each.count > 0 && clock.nowMs() - each.endMs < keptMs);
     }
 
     /// Adds `NAME-avg` and `NAME-max`.

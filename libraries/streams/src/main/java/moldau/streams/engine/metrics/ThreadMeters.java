@@ -92,6 +92,13 @@ public final class ThreadMeters implements AutoCloseable {
         commitMs.note(nanos / NANOS_A_MS);
     }
 
+    /// Since the thread began.
+    record Totals(long records, long punctuations, long commits) {}
+
+    Totals totals() {
+        return new Totals((long) processedRecords.sum(), (long) punctuateMs.count(), (long) commitMs.count());
+    }
+
     public void taskCreated() {
         tasksCreated++;
     }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import moldau.base.World;
-import moldau.base.os.OsWorld;
+import moldau.base.os.LibraryWorld;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Groups;
@@ -44,7 +44,8 @@ final class Application implements AutoCloseable {
     private final ProgramHooks hooks;
     private final InstanceMetrics metrics;
     private final InnerClients clients;
-    private final OsWorld world;
+    private final LibraryWorld world;
+    private final HelperThreads helpers;
     private final Admin admin;
     private final InternalTopicSetup topics;
     private final Hosts hosts = new Hosts();
@@ -65,7 +66,9 @@ final class Application implements AutoCloseable {
     /// @param endpoint where others may ask for the stores of this instance; empty if nowhere
     /// @param failed is told what ended the thread of global stores
     Application(StreamsConfig config, TopologyDraft draft, StateDirectory directory, String clientId,
-            ProgramHooks hooks, InstanceMetrics metrics, String endpoint, Consumer<Throwable> failed) {
+            ProgramHooks hooks, InstanceMetrics metrics, String endpoint, HelperThreads helpers,
+            Consumer<Throwable> failed) {
+        this.helpers = helpers;
         this.id = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
         this.clientId = clientId;
         this.endpoint = endpoint;
@@ -76,7 +79,8 @@ final class Application implements AutoCloseable {
         this.metrics = metrics;
         this.lastPlan = plan(List.of());
         this.idleState = new IdleState(directory, lastPlan);
-        this.world = new OsWorld(OsWorld.Options.standard().withName(clientId).withLoops(1).withWorkers(1));
+        this.world = new LibraryWorld(clientId);
+        world.onFailure(() -> helpers.fail(world.failure()));
         this.clients = new InnerClients(config, world, hooks.supplier());
         try {
             this.admin = clients.admin(clientId);
@@ -90,7 +94,7 @@ final class Application implements AutoCloseable {
         this.topics = new InternalTopicSetup(
                 admin, config.getInt(StreamsConfig.REPLICATION_FACTOR_CONFIG), forTopics);
         this.claims = new TaskClaims(directory);
-        this.moves = new MoveReporter(admin, id);
+        this.moves = new MoveReporter(admin, id, helpers);
         this.snapshots = new SnapshotExchange(this);
         this.globals = new GlobalStores(this, lastPlan, failed);
     }
@@ -129,6 +133,15 @@ final class Application implements AutoCloseable {
 
     World world() {
         return world;
+    }
+
+    HelperThreads helpers() {
+        return helpers;
+    }
+
+    /// What has failed the instance as a whole, so that no new thread could do better; null if nothing has.
+    Throwable failure() {
+        return helpers.failure() != null ? helpers.failure() : world.failure();
     }
 
     Admin admin() {

@@ -87,6 +87,10 @@ public final class Engine {
     private final AtomicBoolean haveCopiesCaughtUp = new AtomicBoolean();
     private final AtomicBoolean isFinishing = new AtomicBoolean();
     private final Watch watch = new Watch();
+    private final HelperThreads helpers = new HelperThreads();
+    /// Held while the program's handler hears of a failure of the whole instance, which it does once.
+    private final Object reporting = new Object();
+    private boolean hasReported;
     private ProgramHooks hooks;
     private volatile Application application;
     private volatile InstanceQueries queries;
@@ -113,6 +117,7 @@ public final class Engine {
             LOG.warn("In a streams group num.standby.replicas has no effect. Set it for the group: kafka-configs.sh"
                     + " --alter --group {} --add-config streams.num.standby.replicas=N", id);
         }
+        StreamsSettings.IGNORED.warnings(settings).forEach(LOG::warn);
         // A wrong name is to be refused here, not by the first thread.
         config.instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
         this.threadCount = plan.subTopologies().isEmpty() ? 0 : settings.get(StreamsSettings.NUM_STREAM_THREADS);
@@ -177,6 +182,8 @@ public final class Engine {
     public void start() {
         open();
         if (!lifecycle.go(State.REBALANCING)) return;
+        helpers.watch(clientId + "-FailureThread", why -> HelperThreads.whenMemoryAllows(
+                () -> ScopedValue.where(WORKS_FOR, this).run(() -> fail(why))));
         try {
             application.globals().fill(clientId + "-GlobalStreamThread");
         } catch (RuntimeException failure) {
@@ -186,7 +193,7 @@ public final class Engine {
         synchronized (this) {
             if (!lifecycle.isAlive()) return;
             for (int number = 1; number <= threadCount; number++) startThread(number);
-            cleaner = Thread.ofVirtual().name("clean-" + clientId).start(this::clean);
+            cleaner = helpers.start("clean-" + clientId, this::clean);
         }
         if (threadCount == 0) lifecycle.go(State.RUNNING);
     }
@@ -202,7 +209,7 @@ public final class Engine {
             directory.deleteOlderThan(config.settings().get(StreamsSettings.STATE_CLEANUP_DIR_MAX_AGE_MS));
             served = QueryEndpoint.start(config.settings());
             application = new Application(config, topology.blueprint(), directory, clientId, hooks, metrics,
-                    served.endpoint(), this::globalsFailed);
+                    served.endpoint(), helpers, this::globalsFailed);
             application.snapshots().start(this::shown);
         } catch (RuntimeException | Error failure) {
             if (application != null) application.close();
@@ -219,14 +226,25 @@ public final class Engine {
         formerMembers.addAll(directory.formerMembers());
         // A static member takes the place of the one before without a rebalance.
         if (formerMembers.isEmpty() || application.clients().isStatic()) return;
-        Thread.ofVirtual().name("former-" + clientId)
-                .start(() -> FormerMembers.replace(application, formerMembers, threadCount));
+        helpers.start("former-" + clientId, () -> FormerMembers.replace(application, formerMembers, threadCount));
     }
 
     /// Nothing can take the place of that thread, so the instance ends whatever the handler says.
     private void globalsFailed(Throwable why) {
-        ask(clientId + "-GlobalStreamThread", why);
+        if (application.failure() == null) ask(clientId + "-GlobalStreamThread", why);
+        else fail(application.failure());
         watch.shutDown();
+    }
+
+    /// Ends the instance for something that no new stream thread would cure, whatever the handler says.
+    private void fail(Throwable why) {
+        synchronized (reporting) {
+            if (!hasReported) ask(clientId, Refusals.forProgram(why));
+            hasReported = true;
+        }
+        watch.shutDown();
+        // An earlier attempt may have changed the state, and then have run out of memory.
+        if (lifecycle.state() == State.PENDING_ERROR) endThreads(!application.clients().isStatic());
     }
 
     private StreamThreadExceptionResponse ask(String thread, Throwable why) {
@@ -248,7 +266,8 @@ public final class Engine {
         threads.put(number, loop);
         states.put(loop, ThreadState.CREATED);
         shareMemory();
-        Thread.ofPlatform().name(name).daemon(false).start(() -> ScopedValue.where(WORKS_FOR, this).run(loop));
+        Thread.ofPlatform().name(name).daemon(false)
+                .start(helpers.guarded(() -> ScopedValue.where(WORKS_FOR, this).run(loop)));
         return loop;
     }
 
@@ -326,7 +345,9 @@ public final class Engine {
         @Override
         public StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why) {
             failedThreads.increment();
-            return ask(thread.name(), why);
+            if (application.failure() == null) return ask(thread.name(), why);
+            fail(application.failure());
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         }
 
         @Override
@@ -355,9 +376,10 @@ public final class Engine {
     /// Lets go of all that the threads shared, once they are gone. It takes a thread of its own, since the caller
     /// may be one that is waited for, or one that is not to wait.
     private synchronized void finishIfLast() {
-        if (!threads.isEmpty() || !lifecycle.state().isShuttingDown() || isFinishing.getAndSet(true)) return;
-        Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false)
-                .start(() -> ScopedValue.where(WORKS_FOR, this).run(this::finish));
+        if (!threads.isEmpty() || !lifecycle.state().isShuttingDown() || isFinishing.get()) return;
+        Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false).start(helpers.guarded(
+                () -> HelperThreads.whenMemoryAllows(() -> ScopedValue.where(WORKS_FOR, this).run(this::finish))));
+        isFinishing.set(true);
     }
 
     private void finish() {
@@ -366,6 +388,7 @@ public final class Engine {
             if (cleaner != null) cleaner.interrupt();
             if (served != null) cleanup.run(served::close);
             if (application != null) cleanup.run(application::close);
+            cleanup.run(helpers::close);
             cleanup.run(directory::close);
             cleanup.run(metrics::close);
             cleanup.rethrow();

@@ -75,7 +75,7 @@ final class GlobalStores implements Runnable {
     /// @throws StreamsException if they cannot be filled
     void fill(String threadName) {
         if (plan.globalTables().isEmpty()) return;
-        thread = Thread.ofPlatform().name(threadName).start(this);
+        thread = Thread.ofPlatform().name(threadName).start(application.helpers().guarded(this));
         try {
             filled.get();
         } catch (ExecutionException failure) {
@@ -112,9 +112,18 @@ final class GlobalStores implements Runnable {
         } catch (Throwable why) {
             failure = why;
         }
-        close(failure == null);
+        try {
+            close(failure == null);
+        } finally {
+            report(failure);
+        }
+    }
+
+    /// @param failure null if the thread ends in order
+    private void report(Throwable failure) {
         if (failure == null) filled.complete(null);
-        else if (!filled.completeExceptionally(failure)) failed.accept(Refusals.forProgram(failure));
+        else if (filled.isDone()) failed.accept(Refusals.forProgram(failure));
+        else HelperThreads.whenMemoryAllows(() -> filled.completeExceptionally(failure));
     }
 
     private void findInputs() {

@@ -1,13 +1,13 @@
 package moldau.streams.engine.run;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import static moldau.streams.KafkaStreams.State.CREATED;
 import static moldau.streams.KafkaStreams.State.ERROR;
 import static moldau.streams.KafkaStreams.State.NOT_RUNNING;
 import static moldau.streams.KafkaStreams.State.REBALANCING;
 import static moldau.streams.KafkaStreams.State.RUNNING;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import moldau.streams.KafkaStreams;
 import moldau.streams.KafkaStreams.State;
 import org.slf4j.Logger;
@@ -48,13 +48,14 @@ final class Lifecycle {
             state = next;
             told = listener;
         }
-        LOG.info("{} goes from {} to {}", name, before, next);
         try {
+            LOG.info("{} goes from {} to {}", name, before, next);
             if (told != null) told.onChange(next, before);
         } catch (Throwable failure) {
             LOG.error("The state listener failed at {}", next, failure);
+        } finally {
+            if (next.hasCompletedShutdown()) over.countDown();
         }
-        if (next.hasCompletedShutdown()) over.countDown();
         return true;
     }
 

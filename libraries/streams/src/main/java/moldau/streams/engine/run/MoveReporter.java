@@ -25,6 +25,7 @@ final class MoveReporter {
     private static final long EVERY_MS = 2_000;
 
     private final Admin admin;
+    private final HelperThreads helpers;
     private final String group;
     private final Map<TaskId, Move> moves = new ConcurrentHashMap<>();
     private Thread thread;
@@ -32,7 +33,8 @@ final class MoveReporter {
 
     private record Move(TopicPartition changelog, Filling filling) {}
 
-    MoveReporter(Admin admin, String applicationId) {
+    MoveReporter(Admin admin, String applicationId, HelperThreads helpers) {
+        this.helpers = helpers;
         this.admin = admin;
         this.group = MoveNote.group(applicationId);
     }
@@ -41,7 +43,7 @@ final class MoveReporter {
     synchronized void moving(TaskId task, TopicPartition changelog, Filling filling) {
         if (isOver) return;
         moves.put(task, new Move(changelog, filling));
-        if (thread == null) thread = Thread.ofVirtual().name("moves-" + group).start(this::report);
+        if (thread == null) thread = helpers.start("moves-" + group, this::report);
     }
 
     void arrived(TaskId task) {

@@ -49,7 +49,7 @@ final class RepartitionPurger {
         nextAtMs = nowMs + everyMs;
         Map<TopicPartition, Long> before = new TreeMap<>(done);
         done.clear();
-        Thread.ofVirtual().name("purge-" + application.id()).start(() -> delete(before));
+        application.helpers().start("purge-" + application.id(), () -> delete(before));
     }
 
     private void delete(Map<TopicPartition, Long> before) {

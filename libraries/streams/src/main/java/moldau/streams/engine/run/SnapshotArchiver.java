@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
 import moldau.streams.engine.snapshot.SnapshotArchive;
-import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +62,7 @@ final class SnapshotArchiver implements Runnable {
             if (archive.add(task, exchange.stores(task), exchange.folder(), nowMs)) {
                 LOG.debug("Task {} has put a snapshot into {}", task, archive);
             }
-        } catch (IOException | StreamsException failure) {
+        } catch (IOException | RuntimeException failure) {
             if (Thread.currentThread().isInterrupted()) return;
             LOG.warn("Task {} could not put a snapshot into {}, and tries again in {} ms: {}", task, archive,
                     intervalMs, failure.toString());

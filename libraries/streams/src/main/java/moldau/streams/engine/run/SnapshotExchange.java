@@ -14,12 +14,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import moldau.base.settings.Settings;
 import moldau.client.TopicPartition;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.StreamsSettings;
-import moldau.streams.engine.snapshot.MemberKey;
+import moldau.streams.engine.snapshot.MemberCertificate;
 import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.snapshot.SnapshotServer;
@@ -50,6 +51,7 @@ final class SnapshotExchange implements SnapshotSource {
     private final Application application;
     private final SnapshotFolder folder;
     private final SnapshotPeers peers;
+    private final CommittedReadProof proof;
     private final Semaphore turns = new Semaphore(FETCHES_MAX, true);
     private final Map<TaskId, SnapshotJob> jobs = new HashMap<>();
     /// The tasks that each thread is to have.
@@ -63,7 +65,7 @@ final class SnapshotExchange implements SnapshotSource {
     private SnapshotArchive archive;
     private Future<?> archiving;
     /// Null, as is the server, without a port.
-    private MemberKey key;
+    private MemberCertificate certificate;
     private SnapshotServer server;
     private String address = "";
 
@@ -71,6 +73,7 @@ final class SnapshotExchange implements SnapshotSource {
         this.application = application;
         this.folder = new SnapshotFolder(application.directory().path());
         this.peers = new SnapshotPeers(application);
+        this.proof = new CommittedReadProof(application.admin(), application.id());
     }
 
     /// Before any thread starts. Without either setting, or without state on disk, it does nothing.
@@ -87,11 +90,16 @@ final class SnapshotExchange implements SnapshotSource {
             throw new ConfigException(StreamsSettings.MOLDAU_SNAPSHOT_BYTES_PER_SECOND.key(), 0,
                     "no snapshot would ever arrive: give a rate, or -1 for no limit");
         }
-        String name = application.clientId() + "-snapshots";
+        ThreadFactory factory = application.helpers().factory(application.clientId() + "-snapshots-");
         if (!shared.isEmpty()) archive = new SnapshotArchive(archivePath(shared), bytesPerSecond);
-        if (port >= 0) serve(name, port, bytesPerSecond);
-        threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name(name + "-", 1).factory());
-        if (archive != null) archiving = threads.submit(new SnapshotArchiver(application, this, open));
+        if (port >= 0) serve(factory, port, bytesPerSecond);
+        threads = Executors.newCachedThreadPool(factory);
+        if (archive != null) archiving = submit(new SnapshotArchiver(application, this, open));
+    }
+
+    /// A future would keep a failure to itself.
+    private Future<?> submit(Runnable work) {
+        return threads.submit(application.helpers().guarded(work));
     }
 
     /// The folder is not made: one that is missing is more likely a volume that is not mounted.
@@ -107,13 +115,13 @@ final class SnapshotExchange implements SnapshotSource {
         return path;
     }
 
-    private void serve(String name, int port, long bytesPerSecond) {
+    private void serve(ThreadFactory factory, int port, long bytesPerSecond) {
         Settings settings = application.config().settings();
         String host = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_HOST);
         InetSocketAddress bound = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
-        key = new MemberKey();
+        certificate = new MemberCertificate();
         try {
-            server = new SnapshotServer(bound, key, wantsPrivacy(), bytesPerSecond);
+            server = new SnapshotServer(bound, certificate, proof, bytesPerSecond);
         } catch (IOException failure) {
             throw new StreamsException("Snapshots cannot be given at " + bound + ": " + failure.getMessage()
                     + ". Set moldau.snapshot.port to a free port, or 0 for any, and moldau.snapshot.host to an"
@@ -122,7 +130,7 @@ final class SnapshotExchange implements SnapshotSource {
         HostInfo named = HostInfo.buildFromEndpoint(settings.get(StreamsSettings.APPLICATION_SERVER));
         String told = !bound.getAddress().isAnyLocalAddress() ? host : named == null ? "" : named.host();
         address = told + ":" + server.port();
-        server.serve(name, this, folder);
+        server.serve(factory, this, folder);
     }
 
     /// As in [moldau.streams.engine.group.Announcement].
@@ -131,16 +139,16 @@ final class SnapshotExchange implements SnapshotSource {
     }
 
     /// Empty if there are no snapshots.
-    String publicKey() {
-        return key == null ? "" : key.text();
+    String fingerprint() {
+        return certificate == null ? "" : certificate.fingerprint();
     }
 
-    MemberKey key() {
-        return key;
+    MemberCertificate certificate() {
+        return certificate;
     }
 
-    boolean wantsPrivacy() {
-        return application.clients().areEncrypted();
+    CommittedReadProof proof() {
+        return proof;
     }
 
     SnapshotFolder folder() {
@@ -199,9 +207,10 @@ final class SnapshotExchange implements SnapshotSource {
     /// to open the task, which has its directory meanwhile.
     ///
     /// @param changelogs by store
-    Outcome bring(TaskId task, Map<String, TopicPartition> changelogs) {
+    /// @param inputs of the task, which may be changelogs too
+    Outcome bring(TaskId task, Map<String, TopicPartition> changelogs, Set<TopicPartition> inputs) {
         if (threads == null || changelogs.isEmpty()) return Outcome.NONE;
-        SnapshotJob job = finished(task, changelogs);
+        SnapshotJob job = finished(task, changelogs, inputs);
         if (job == null) return isFetching(task) ? Outcome.UNDER_WAY : Outcome.NONE;
         if (job.fetched() == null) return Outcome.NONE;
         install(task, job.fetched());
@@ -213,7 +222,8 @@ final class SnapshotExchange implements SnapshotSource {
     }
 
     /// Begins a job if there is none.
-    private synchronized SnapshotJob finished(TaskId task, Map<String, TopicPartition> changelogs) {
+    private synchronized SnapshotJob finished(TaskId task, Map<String, TopicPartition> changelogs,
+            Set<TopicPartition> inputs) {
         SnapshotJob job = jobs.get(task);
         if (job != null && !job.isDone()) return null;
         jobs.remove(task);
@@ -222,7 +232,7 @@ final class SnapshotExchange implements SnapshotSource {
         installedAtMs.values().removeIf(each -> nowMs - each > DISTRUST_MS);
         syncs.values().removeIf(Future::isDone);
         if (installedAtMs.containsKey(task) || syncs.containsKey(task)) return null;
-        job = new SnapshotJob(application, this, task, changelogs);
+        job = new SnapshotJob(application, this, task, changelogs, inputs);
         jobs.put(task, job);
         threads.execute(job);
         return null;
@@ -242,7 +252,7 @@ final class SnapshotExchange implements SnapshotSource {
         }
         synchronized (this) {
             installedAtMs.put(task, application.world().clock().nowMs());
-            syncs.put(task, threads.submit(() -> sync(task, files)));
+            syncs.put(task, submit(() -> sync(task, files)));
         }
     }
 

@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import moldau.base.Clock;
 import moldau.client.Admin;
+import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.common.config.TopicConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.run.SnapshotPeers.Peer;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
+import moldau.streams.engine.snapshot.ReadProof;
 import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFetch;
 import moldau.streams.engine.snapshot.SnapshotOffer;
@@ -48,6 +49,7 @@ final class SnapshotJob implements Runnable {
     private final Clock clock;
     private final TaskId task;
     private final Map<String, TopicPartition> changelogs;
+    private final Set<TopicPartition> inputs;
     private final long lagAcceptable;
     private final Pace pace = new Pace();
     private volatile SnapshotFetch fetch;
@@ -62,8 +64,10 @@ final class SnapshotJob implements Runnable {
     record Fetched(SnapshotOffer offer, Map<String, String> topicIds) {}
 
     /// @param changelogs by store
-    SnapshotJob(
-            Application application, SnapshotExchange exchange, TaskId task, Map<String, TopicPartition> changelogs) {
+    /// @param inputs of the task, which may be changelogs too
+    SnapshotJob(Application application, SnapshotExchange exchange, TaskId task,
+            Map<String, TopicPartition> changelogs, Set<TopicPartition> inputs) {
+        this.inputs = Set.copyOf(inputs);
         this.application = application;
         this.exchange = exchange;
         this.clock = application.world().clock();
@@ -99,7 +103,7 @@ final class SnapshotJob implements Runnable {
     public void run() {
         try {
             long ends = sum(application.admin().offsets(changelogs.values(), Admin.LATEST).values());
-            if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable) {
+            if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable && mayRead()) {
                 Fetched found = fromPeers();
                 fetched = found == null && exchange.archive() != null ? fromArchive() : found;
             }
@@ -111,6 +115,12 @@ final class SnapshotJob implements Runnable {
             application.moves().arrived(task);
             isDone = true;
         }
+    }
+
+    private boolean mayRead() {
+        String forbidden = exchange.proof().forbidden(changelogs.values());
+        if (forbidden != null) LOG.warn("Task {} takes no snapshot: this instance may not read {}", task, forbidden);
+        return forbidden == null;
     }
 
     private static long sum(Collection<Long> numbers) {
@@ -128,6 +138,9 @@ final class SnapshotJob implements Runnable {
                     Fetched found = from(each);
                     if (found != null) return found;
                     useless.add(each);
+                } catch (ReadProof.Denied denied) {
+                    LOG.warn("Task {} gets no snapshot from other instances: {}", task, denied.getMessage());
+                    return null;
                 } catch (IOException broken) {
                     why = each + ": " + broken;
                 }
@@ -148,13 +161,12 @@ final class SnapshotJob implements Runnable {
     /// @return null if that instance has nothing of use
     private Fetched from(Peer peer) throws IOException, InterruptedException {
         exchange.turns().acquire();
-        try (SnapshotFetch call = new SnapshotFetch()) {
+        try (SnapshotFetch call = new SnapshotFetch(exchange.certificate(), exchange.proof())) {
             fetch = call;
             if (isCancelled) return null;
             long sinceMs = clock.nowMs();
-            SnapshotOffer offer = call.ask(new InetSocketAddress(peer.address().getHostString(),
-                    peer.address().getPort()),
-                    exchange.key(), peer.key(), exchange.wantsPrivacy(), task);
+            InetSocketAddress address = new InetSocketAddress(peer.address().getHostString(), peer.address().getPort());
+            SnapshotOffer offer = call.ask(address, peer.certificate(), task, changelogs.values());
             Map<String, String> ids = topicIds();
             String objection = objection(offer, ids);
             if (objection != null) {
@@ -165,6 +177,7 @@ final class SnapshotJob implements Runnable {
             here = 0;
             LOG.info("Task {} fetches a snapshot of {} bytes from {}", task, bytes, peer);
             call.take(offer, exchange.folder().incoming(task), count -> came(count, bytes));
+            exchange.folder().verifyIncoming(task, offer);
             LOG.info("Task {} has got its snapshot in {} ms", task, clock.nowMs() - sinceMs);
             return new Fetched(offer, ids);
         } finally {
@@ -203,6 +216,7 @@ final class SnapshotJob implements Runnable {
                 if (isCancelled) throw new IOException("the task has gone elsewhere");
                 came(Math.min(count, bytes - here), bytes);
             });
+            exchange.folder().verifyIncoming(task, snapshot.offer());
             return null;
         } catch (IOException failure) {
             return failure.toString();
@@ -215,16 +229,15 @@ final class SnapshotJob implements Runnable {
     ///
     /// @return null if the changelogs still have all deletions since the snapshot
     private String staleness(ArchivedSnapshot snapshot) {
-        String key = TopicConfig.DELETE_RETENTION_MS_CONFIG;
-        long ageMs = clock.wallMs() - snapshot.wallMs();
+        TombstoneRetention retention = new TombstoneRetention(application.admin(), changelogs.values());
+        // Its stores are as of the commit before it.
+        long ageMs = clock.wallMs() - snapshot.wallMs()
+                + Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
         for (SnapshotOffer.Store each : snapshot.offer().stores()) {
             String topic = changelogs.get(each.name()).topic();
-            long keptMs = application.admin().configs(Admin.TOPIC, topic, List.of(key)).stream()
-                    .filter(setting -> setting.name().equals(key) && setting.value() != null)
-                    .mapToLong(setting -> Long.parseLong(setting.value())).findFirst().orElse(0);
-            // Its stores are as of the commit before it.
-            if (ageMs > keptMs - application.config().commitIntervalMs()) {
-                return "it is older than " + key + " of " + topic + ", so deletions since then may be forgotten";
+            if (!retention.isKnown(topic)) return "this instance may not describe the configuration of " + topic;
+            if (retention.mayHaveLost(topic, ageMs)) {
+                return "it is older than delete.retention.ms of " + topic + ", so tombstones since then may be gone";
             }
         }
         return null;
@@ -244,6 +257,8 @@ final class SnapshotJob implements Runnable {
         Map<TopicPartition, Long> had = ChangelogIds.differ(own, ids) ? Map.of() : DiskOffsets.of(own.toFile());
         Map<TopicPartition, Long> starts = application.admin().offsets(changelogs.values(), Admin.EARLIEST);
         Map<TopicPartition, Long> ends = application.admin().offsets(changelogs.values(), Admin.LATEST);
+        Map<TopicPartition, Groups.Committed> committed =
+                Collections.disjoint(inputs, changelogs.values()) ? Map.of() : application.committed();
         long gained = 0;
         long records = 0;
         for (SnapshotOffer.Store each : offer.stores()) {
@@ -251,6 +266,9 @@ final class SnapshotJob implements Runnable {
             if (changelog == null) return "store " + each.name() + " has no changelog here";
             if (!each.topicId().equals(ids.get(changelog.topic())) || each.offset() >= ends.get(changelog)) {
                 return "store " + each.name() + " is of another topic that had the name " + changelog.topic();
+            }
+            if (inputs.contains(changelog) && each.offset() >= StateChecks.next(committed, changelog)) {
+                return "store " + each.name() + " has records of " + changelog + " that the group has not committed";
             }
             if (each.offset() + 1 < starts.get(changelog)) return changelog + " begins after the snapshot ends";
             gained += each.offset() + 1 - Math.max(starts.get(changelog), had.getOrDefault(changelog, -1L) + 1);

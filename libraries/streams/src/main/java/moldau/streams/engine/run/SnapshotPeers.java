@@ -26,7 +26,7 @@ final class SnapshotPeers {
     private long askAtMs = Long.MIN_VALUE;
 
     /// @param address not resolved yet
-    record Peer(InetSocketAddress address, String key) {
+    record Peer(InetSocketAddress address, String certificate) {
         @Override
         public String toString() {
             return address.getHostString() + ":" + address.getPort();
@@ -39,12 +39,12 @@ final class SnapshotPeers {
 
     /// While the group rebalances, the brokers do not say what members said: then it is who they were last, and one who
     /// is new waits.
-    boolean isMember(String key) throws InterruptedException {
+    boolean isMember(String certificate) throws InterruptedException {
         long sinceMs = application.world().clock().nowMs();
         while (true) {
             synchronized (this) {
                 look();
-                if (known.stream().anyMatch(each -> each.announcement().key().equals(key))) return !key.isEmpty();
+                if (known.stream().anyMatch(each -> each.announcement().certificate().equals(certificate))) return true;
                 if (hasLookedSince(sinceMs)) return false;
             }
             Thread.sleep(ASK_MS);
@@ -73,7 +73,7 @@ final class SnapshotPeers {
         return known.stream().filter(each -> !each.id().equals(application.directory().processId()))
                 .filter(each -> each.active().containsKey(task) || each.standby().contains(task))
                 .sorted(Comparator.comparing(each -> !each.active().containsKey(task)))
-                .map(each -> new Peer(address(each), each.announcement().key()))
+                .map(each -> new Peer(address(each), each.announcement().certificate()))
                 .filter(each -> each.address != null).toList();
     }
 

@@ -77,8 +77,8 @@ final class StreamsGroupTasks {
                 (tag, value) -> tags.put(tag, String.valueOf(value)));
         SnapshotExchange snapshots = application.snapshots();
         if (!snapshots.address().isEmpty()) {
-            tags.putAll(new Announcement(
-                    Announcement.Mood.WORKING, Set.of(), Set.of(), snapshots.address(), snapshots.publicKey()).tags());
+            tags.putAll(new Announcement(Announcement.Mood.WORKING, Set.of(), Set.of(), snapshots.address(),
+                    snapshots.fingerprint()).tags());
         }
         HostInfo host = HostInfo.buildFromEndpoint(application.endpoint());
         return StreamsGroupHeartbeatRequest.DEFAULT

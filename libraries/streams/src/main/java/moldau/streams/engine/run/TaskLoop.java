@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
@@ -24,6 +25,7 @@ import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.ThreadMeters;
+import moldau.streams.engine.metrics.ThreadSummary;
 import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.Surroundings;
@@ -53,6 +55,7 @@ final class TaskLoop implements Runnable {
     private final ThreadMemory memory = new ThreadMemory(this::outputBytes);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final ThreadMeters meters;
+    private final ThreadSummary summary;
     private volatile TaskConsumer consumer;
     private volatile RecordSender sender;
     private volatile StoreRestorer restorer;
@@ -80,6 +83,8 @@ final class TaskLoop implements Runnable {
         this.settings = application.config().settings();
         this.clock = application.world().clock();
         this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
+        this.summary =
+                new ThreadSummary(name, meters, settings.get(StreamsSettings.LOG_SUMMARY_INTERVAL_MS), clock.nowMs());
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
                 () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
         this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
@@ -89,7 +94,7 @@ final class TaskLoop implements Runnable {
         Announcement.Mood mood = departure != null ? Announcement.Mood.LEAVING
                 : isPaused ? Announcement.Mood.PAUSED : Announcement.Mood.WORKING;
         return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(),
-                application.snapshots().address(), application.snapshots().publicKey());
+                application.snapshots().address(), application.snapshots().fingerprint());
     }
 
     String name() {
@@ -102,30 +107,50 @@ final class TaskLoop implements Runnable {
 
     @Override
     public void run() {
-        StreamThreadExceptionResponse response = null;
+        // Even a lambda takes memory, so these are made while there is some.
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        Runnable abandon = () -> close(false);
+        Runnable report = () -> {
+            meters.close();
+            application.claims().ended(number);
+            application.ownTasks().ended(number);
+            watch.ended(this, isReplaced.get());
+        };
+        try {
+            isReplaced.set(endAfter(work()));
+        } catch (Error unhandled) {
+            // Not even the failure could be handled, as when the heap is full.
+            application.helpers().fail(unhandled);
+            HelperThreads.whenMemoryAllows(abandon);
+        } finally {
+            HelperThreads.whenMemoryAllows(report);
+            ended.countDown();
+        }
+    }
+
+    /// @return what is to follow on its failure; null if it was told to end
+    private StreamThreadExceptionResponse work() {
         try {
             watch.changed(this, ThreadState.STARTING);
             open();
             while (!isEnding) turn();
+            return null;
         } catch (Throwable thrown) {
-            response = watch.failed(this, Refusals.forProgram(thrown));
             // Nobody needs to wait for it to come back.
             leavesGroup = true;
+            return watch.failed(this, Refusals.forProgram(thrown));
         }
+    }
+
+    /// @return whether another thread is to take its place
+    private boolean endAfter(StreamThreadExceptionResponse response) {
         boolean isReplaced = response == StreamThreadExceptionResponse.REPLACE_THREAD;
-        try {
-            isEnding = true;
-            watch.changed(this, ThreadState.PENDING_SHUTDOWN);
-            if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) endApplication();
-            if (response != null && !isReplaced) watch.shutDown();
-            close(response == null);
-        } finally {
-            meters.close();
-            application.claims().ended(number);
-            application.ownTasks().ended(number);
-            watch.ended(this, isReplaced);
-            ended.countDown();
-        }
+        isEnding = true;
+        watch.changed(this, ThreadState.PENDING_SHUTDOWN);
+        if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) endApplication();
+        if (response != null && !isReplaced) watch.shutDown();
+        close(response == null);
+        return isReplaced;
     }
 
     private void open() {
@@ -273,6 +298,7 @@ final class TaskLoop implements Runnable {
         if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
         sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
+        summary.logIfDue(clock.nowMs());
     }
 
     /// @return whether the tasks are to process records meanwhile

@@ -199,7 +199,7 @@ final class Tasks {
         long unusedMs = 0;
         SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
-            snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs));
+            snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs), inputs);
             if (snapshot == SnapshotExchange.Outcome.UNDER_WAY) {
                 fetching.add(id);
                 application.directory().unlock(id, this);

@@ -31,7 +31,7 @@ final class TopicWatch {
         if (nowMs >= askAtMs && !isAsking && !assigned.isEmpty()) {
             askAtMs = nowMs + EVERY_MS;
             isAsking = true;
-            Thread.ofVirtual().name("topics-" + application.id()).start(this::ask);
+            application.helpers().start("topics-" + application.id(), this::ask);
         }
         return hasChanged;
     }

@@ -17,7 +17,8 @@ final class ByteAllowance {
 
     /// So that a slow line is never silent for long.
     int pieceBytes() {
-        return perSecond < 0 ? SealedLine.PIECE_BYTES : Math.clamp(perSecond / 10, 1, SealedLine.PIECE_BYTES);
+        int most = SnapshotConnection.PIECE_BYTES;
+        return perSecond < 0 ? most : Math.clamp(perSecond / 10, 1, most);
     }
 
     /// @return how long to wait before these bytes go

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -44,12 +46,14 @@ public final class SnapshotArchive {
     private static final Pattern LIST_NAME = Pattern.compile("\\d{1,18}" + Pattern.quote(LIST));
     /// The one before the latest may be being read.
     private static final int KEPT = 2;
+    private static final Set<PosixFilePermission> OF_OTHERS = PosixFilePermissions.fromString("------rwx");
 
     private final Path path;
     private final ByteAllowance allowance;
     /// Of the files of each task's last snapshot, so that large ones are not read again and again. Only the one thread
     /// that writes uses it.
     private final Map<TaskId, Map<Version, String>> hashes = new HashMap<>();
+    private boolean hasWarnedOfPermissions;
 
     /// Hears of the bytes that are through, piece by piece, and may end the copy by throwing.
     public interface Progress {
@@ -122,10 +126,14 @@ public final class SnapshotArchive {
         try {
             SnapshotOffer offer = folder.snapshot(task, stores, made);
             if (offer.stores().isEmpty()) return false;
-            Path home = Files.createDirectories(path.resolve(task.toString()));
-            byte[] list = new ArchivedSnapshot(wallMs, offer, addFiles(task, offer, made, home)).write();
+            hideFromOthers(Files.createDirectories(path));
+            Path home = hideFromOthers(Files.createDirectories(path.resolve(task.toString())));
+            byte[] list = new ArchivedSnapshot(wallMs, offer, addFiles(task, offer, made, home, stores)).write();
             long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
-            Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            // A list must not outlast a power cut without the names of its files.
+            Trees.forceNames(home);
+            hideFromOthers(Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW,
+                    StandardOpenOption.SYNC));
         } finally {
             Trees.delete(made);
         }
@@ -133,8 +141,25 @@ public final class SnapshotArchive {
         return true;
     }
 
+    /// Takes all permissions from users outside the file's group. What the group may do stays as the umask has it, for
+    /// instances that run as different users.
+    private Path hideFromOthers(Path file) {
+        try {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+            if (permissions.removeAll(OF_OTHERS)) Files.setPosixFilePermissions(file, permissions);
+        } catch (IOException | UnsupportedOperationException failure) {
+            if (!hasWarnedOfPermissions) {
+                LOG.warn("The permissions of {} cannot be set, so check who can read the snapshots there: {}", file,
+                        failure.toString());
+            }
+            hasWarnedOfPermissions = true;
+        }
+        return file;
+    }
+
     /// @return their hashes
-    private List<String> addFiles(TaskId task, SnapshotOffer offer, Path made, Path home) throws IOException {
+    private List<String> addFiles(TaskId task, SnapshotOffer offer, Path made, Path home,
+            List<SnapshotSource.OpenStore> stores) throws IOException {
         Map<Version, String> before = hashes.getOrDefault(task, Map.of());
         Map<Version, String> now = new HashMap<>();
         List<String> all = new ArrayList<>();
@@ -143,9 +168,12 @@ public final class SnapshotArchive {
             BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
             var version = new Version(made.relativize(file), about.fileKey(), about.size(), about.lastModifiedTime());
             // Small files are made anew for each snapshot, and may be given the identity of the ones before.
-            boolean isKnown = about.size() > SealedLine.PIECE_BYTES && before.containsKey(version);
+            boolean isKnown = about.size() > SnapshotConnection.PIECE_BYTES && before.containsKey(version);
             String hash = isKnown ? before.get(version) : copy(file, OutputStream.nullOutputStream(), this::pace);
+            // A corrupt snapshot would push the good ones out.
+            if (!isKnown) SnapshotFolder.verify(file, stores);
             if (!has(home.resolve(hash), each.bytes())) addFile(file, home.resolve(hash));
+            hideFromOthers(home.resolve(hash));
             now.put(version, hash);
             all.add(hash);
         }
@@ -216,7 +244,7 @@ public final class SnapshotArchive {
             }
             // Else every later snapshot would count on it, too.
             Files.deleteIfExists(from);
-            throw new IOException(from + " is damaged, and has been deleted");
+            throw new IOException(from + " is corrupt, and has been deleted");
         }
     }
 
@@ -228,7 +256,7 @@ public final class SnapshotArchive {
         } catch (NoSuchAlgorithmException missing) {
             throw new IOException("this Java has no SHA-256", missing);
         }
-        byte[] buffer = new byte[SealedLine.PIECE_BYTES];
+        byte[] buffer = new byte[SnapshotConnection.PIECE_BYTES];
         try (InputStream in = Files.newInputStream(file)) {
             for (int count; (count = in.read(buffer)) > 0; ) {
                 hash.update(buffer, 0, count);

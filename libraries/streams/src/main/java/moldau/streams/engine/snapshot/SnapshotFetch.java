@@ -1,15 +1,16 @@
 package moldau.streams.engine.snapshot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
+import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 
 /// One call to a [SnapshotServer]. What it leaves in its directory when it breaks is not fetched again by the next, of
@@ -18,15 +19,33 @@ public final class SnapshotFetch implements AutoCloseable {
     private static final int CONNECT_MS = 3_000;
 
     private final Socket socket = new Socket();
-    private SealedLine line;
+    private final MemberCertificate own;
+    private final ReadProof proof;
+    private SnapshotConnection line;
 
-    /// @param other the [MemberKey] of the instance at that address
-    public SnapshotOffer ask(InetSocketAddress address, MemberKey own, String other, boolean wantsPrivacy, TaskId task)
-            throws IOException {
+    public SnapshotFetch(MemberCertificate own, ReadProof proof) {
+        this.own = own;
+        this.proof = proof;
+    }
+
+    /// @param other the fingerprint of the instance at that address
+    /// @param changelogs of the task
+    public SnapshotOffer ask(InetSocketAddress address, String other, TaskId task,
+            Collection<TopicPartition> changelogs) throws IOException {
         socket.connect(address, CONNECT_MS);
         socket.setSoTimeout(FileSums.silenceMs(0));
-        line = SealedLine.call(socket, own, other, wantsPrivacy);
-        line.send(task.toString().getBytes(UTF_8));
+        line = SnapshotConnection.call(socket, own, other);
+        line.sendText(task.toString());
+        // Only a UUID is committed on another member's behalf.
+        UUID challenge = new UUID(line.receiveNumber(), line.receiveNumber());
+        proof.leave(task, changelogs, ReadProof.token(challenge, own.fingerprint()));
+        try {
+            line.sendText("");
+            String refusal = line.receiveText();
+            if (!refusal.isEmpty()) throw new IOException(refusal);
+        } finally {
+            proof.remove(task);
+        }
         return SnapshotOffer.read(line.receive());
     }
 
@@ -40,13 +59,13 @@ public final class SnapshotFetch implements AutoCloseable {
 
     private void take(Path path, long bytes, LongConsumer arrivals) throws IOException {
         Files.createDirectories(path.getParent());
-        byte[] buffer = new byte[SealedLine.PIECE_BYTES];
+        byte[] buffer = new byte[SnapshotConnection.PIECE_BYTES];
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             long had = Math.min(file.length(), bytes);
             CRC32C sum = FileSums.of(file, had, buffer);
-            socket.setSoTimeout(FileSums.silenceMs(had));
+            socket.setSoTimeout(FileSums.silenceMs(bytes));
             line.sendNumbers(had, sum.getValue());
-            long from = line.receiveNumbers(1)[0];
+            long from = line.receiveNumber();
             if (from != had && from != 0) throw new IOException(path.getFileName() + " is to go on where it is not");
             if (from == 0) sum.reset();
             file.setLength(from);
@@ -59,7 +78,7 @@ public final class SnapshotFetch implements AutoCloseable {
                 left -= count;
                 arrivals.accept(count);
             }
-            if (line.receiveNumbers(1)[0] != sum.getValue()) {
+            if (line.receiveNumber() != sum.getValue()) {
                 file.setLength(0);
                 throw new IOException(path.getFileName() + " has come with another checksum than it was sent with");
             }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import moldau.streams.engine.store.DiskChecksums;
 import moldau.streams.engine.store.DiskOffsets;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.InvalidStateStoreException;
@@ -123,6 +124,29 @@ public final class SnapshotFolder {
             offered.add(new SnapshotOffer.Store(each.name(), text(below), each.topicId(), offset, files));
         }
         return new SnapshotOffer(offered);
+    }
+
+    /// Keeps a corrupt file of a snapshot from leaving the instance, and has the store that it is of repaired.
+    ///
+    /// @throws IOException or a [moldau.streams.engine.store.CorruptStoreException], if the file is corrupt
+    static void verify(Path file, List<SnapshotSource.OpenStore> stores) throws IOException {
+        if (!DiskChecksums.isCorrupt(file)) return;
+        for (SnapshotSource.OpenStore each : stores) each.files().verify();
+        throw new IOException(file + " is corrupt");
+    }
+
+    /// Has RocksDB verify a snapshot that has come, before it takes the place of anything.
+    ///
+    /// @throws IOException if it is corrupt; it is deleted then
+    public void verifyIncoming(TaskId task, SnapshotOffer offer) throws IOException {
+        try {
+            for (SnapshotOffer.Store each : offer.stores()) {
+                DiskChecksums.verifyStore(incoming(task).resolve(each.directory()));
+            }
+        } catch (IOException corrupt) {
+            Trees.delete(incoming(task));
+            throw corrupt;
+        }
     }
 
     private static String text(Path relative) {

@@ -1,7 +1,5 @@
 package moldau.streams.engine.snapshot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -11,21 +9,28 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
+import moldau.client.TopicPartition;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives snapshots of the tasks that are open here to other members of the group. On a [SealedLine]:
+/// Gives snapshots of the tasks that are open here to other members of the group. On a [SnapshotConnection]:
 ///
 /// ```
 /// caller    the task
+/// answerer  a challenge of 16 random bytes
+/// caller    an empty message, when it has left its ReadProof
+/// answerer  why it refuses, and hangs up; or an empty message
 /// answerer  a SnapshotOffer; the caller hangs up if it is of no use
 /// and for each of its files:
 /// caller    how many bytes of it it has from before, their CRC-32C
@@ -39,19 +44,20 @@ public final class SnapshotServer implements AutoCloseable {
     private static final int LOOK_MS = 1_000;
 
     private final ServerSocket listener;
-    private final MemberKey key;
-    private final boolean wantsPrivacy;
+    private final MemberCertificate own;
+    private final ReadProof proof;
     private final ByteAllowance allowance;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private ThreadFactory threads;
     private Thread accepting;
 
     /// Takes the port.
     ///
     /// @param bytesPerSecond of all that it sends; negative for no limit
-    public SnapshotServer(InetSocketAddress address, MemberKey key, boolean wantsPrivacy, long bytesPerSecond)
+    public SnapshotServer(InetSocketAddress address, MemberCertificate own, ReadProof proof, long bytesPerSecond)
             throws IOException {
-        this.key = key;
-        this.wantsPrivacy = wantsPrivacy;
+        this.own = own;
+        this.proof = proof;
         this.allowance = new ByteAllowance(bytesPerSecond, System.nanoTime());
         this.listener = new ServerSocket();
         try {
@@ -68,13 +74,15 @@ public final class SnapshotServer implements AutoCloseable {
     }
 
     /// Begins to answer.
-    public void serve(String name, SnapshotSource source, SnapshotFolder folder) {
-        accepting = Thread.ofPlatform().daemon().name(name).start(() -> {
-            while (!listener.isClosed()) accept(name, source, folder);
+    public void serve(ThreadFactory threads, SnapshotSource source, SnapshotFolder folder) {
+        this.threads = threads;
+        accepting = threads.newThread(() -> {
+            while (!listener.isClosed()) accept(source, folder);
         });
+        accepting.start();
     }
 
-    private void accept(String name, SnapshotSource source, SnapshotFolder folder) {
+    private void accept(SnapshotSource source, SnapshotFolder folder) {
         // A write to one who does not read has no time limit of its own.
         for (Call each : calls) if (System.nanoTime() - each.deadlineNanos > 0) each.hangUp();
         try {
@@ -83,7 +91,7 @@ public final class SnapshotServer implements AutoCloseable {
                 socket.close();
                 return;
             }
-            Call call = new Call(name, socket, source, folder);
+            Call call = new Call(socket, source, folder);
             calls.add(call);
             call.thread.start();
         } catch (SocketTimeoutException _) {
@@ -102,11 +110,11 @@ public final class SnapshotServer implements AutoCloseable {
         private final Thread thread;
         private volatile long deadlineNanos;
 
-        Call(String name, Socket socket, SnapshotSource source, SnapshotFolder folder) {
+        Call(Socket socket, SnapshotSource source, SnapshotFolder folder) {
             this.socket = socket;
             this.source = source;
             this.folder = folder;
-            this.thread = Thread.ofPlatform().daemon().name(name + "-call").unstarted(this::run);
+            this.thread = threads.newThread(this::run);
             allow(GREETING_MS);
         }
 
@@ -116,8 +124,8 @@ public final class SnapshotServer implements AutoCloseable {
 
         private void run() {
             try {
-                SealedLine line = SealedLine.answer(socket, key, source::isMember, wantsPrivacy);
-                give(line, TaskId.parse(new String(line.receive(), UTF_8)));
+                SnapshotConnection line = SnapshotConnection.answer(socket, own, source::isMember);
+                give(line, TaskId.parse(line.receiveText()));
             } catch (EOFException | InterruptedException _) {
                 LOG.debug("{} wants no more of a snapshot, or this instance ends", socket.getRemoteSocketAddress());
             } catch (IOException | StreamsException failure) {
@@ -128,26 +136,46 @@ public final class SnapshotServer implements AutoCloseable {
             }
         }
 
-        private void give(SealedLine line, TaskId task) throws IOException, InterruptedException {
+        private void give(SnapshotConnection line, TaskId task) throws IOException, InterruptedException {
             allow(FileSums.silenceMs(0));
+            List<SnapshotSource.OpenStore> stores = admit(line, task);
             Path made = folder.outgoing();
             try {
-                SnapshotOffer offer = folder.snapshot(task, source.stores(task), made);
+                SnapshotOffer offer = folder.snapshot(task, stores, made);
                 line.send(offer.write());
-                for (SnapshotOffer.File each : offer.files()) give(line, made.resolve(each.path()), each.bytes());
+                for (SnapshotOffer.File each : offer.files()) {
+                    give(line, made.resolve(each.path()), each.bytes(), stores);
+                }
             } finally {
                 Trees.delete(made);
             }
         }
 
-        private void give(SealedLine line, Path path, long bytes) throws IOException, InterruptedException {
-            allow(FileSums.silenceMs(2 * bytes));
-            long[] had = line.receiveNumbers(2);
-            byte[] buffer = new byte[SealedLine.PIECE_BYTES];
+        /// @return the stores of the task, whose changelogs the caller has proved that it may read
+        private List<SnapshotSource.OpenStore> admit(SnapshotConnection line, TaskId task) throws IOException {
+            UUID challenge = UUID.randomUUID();
+            line.sendNumbers(challenge.getMostSignificantBits(), challenge.getLeastSignificantBits());
+            line.receive();
+            List<SnapshotSource.OpenStore> stores = source.stores(task);
+            List<TopicPartition> changelogs = stores.stream().map(SnapshotSource.OpenStore::changelog).toList();
+            boolean mayRead = proof.isThere(task, changelogs, ReadProof.token(challenge, line.peer()));
+            String refusal = "the brokers do not confirm that the caller may read " + changelogs;
+            line.sendText(mayRead ? "" : refusal);
+            if (!mayRead) throw new IOException(refusal);
+            return stores;
+        }
+
+        private void give(SnapshotConnection line, Path path, long bytes, List<SnapshotSource.OpenStore> stores)
+                throws IOException, InterruptedException {
+            allow(FileSums.silenceMs(3 * bytes));
+            long hadBytes = line.receiveNumber();
+            long hadSum = line.receiveNumber();
+            if (hadBytes == 0) SnapshotFolder.verify(path, stores);
+            byte[] buffer = new byte[SnapshotConnection.PIECE_BYTES];
             try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-                long from = had[0] < 0 || had[0] > bytes ? 0 : had[0];
+                long from = hadBytes < 0 || hadBytes > bytes ? 0 : hadBytes;
                 CRC32C sum = FileSums.of(file, from, buffer);
-                if (sum.getValue() != had[1]) {
+                if (sum.getValue() != hadSum) {
                     from = 0;
                     sum = FileSums.of(file, 0, buffer);
                 }

@@ -10,8 +10,8 @@ public interface SnapshotSource {
     /// @param topicId as in [SnapshotOffer.Store]
     record OpenStore(String name, StoreFiles files, TopicPartition changelog, String topicId) {}
 
-    /// Whether a member of the group has this [MemberKey].
-    boolean isMember(String key);
+    /// Whether a member of the group has the [MemberCertificate] with this fingerprint.
+    boolean isMember(String fingerprint);
 
     /// Those on disk that have a changelog; none if the task is not open here.
     List<OpenStore> stores(TaskId task);

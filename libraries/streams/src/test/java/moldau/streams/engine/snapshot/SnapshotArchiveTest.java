@@ -6,6 +6,7 @@ import static moldau.streams.engine.snapshot.OneStore.store;
 import static moldau.streams.engine.snapshot.OneStore.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.streams.engine.store.CorruptStoreException;
+import moldau.streams.engine.task.StoreDamage;
 import moldau.streams.engine.task.StreamTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +135,41 @@ class SnapshotArchiveTest {
 
         Files.write(table, Arrays.copyOf(spoiled, 1_000));
         mustComeOutWhole(addRound());
+    }
+
+    @Test
+    void aCorruptStoreStaysOutOfTheDirectoryAndItsTaskHearsOfIt() throws IOException {
+        ArchivedSnapshot good = addRound();
+        StoreDamage.flipBit(StoreDamage.largest(home.resolve("giver"), ".sst"));
+        // As after a restart, when nothing is known of the files.
+        archive = new SnapshotArchive(home.resolve("archive"), -1);
+        assertThrows(CorruptStoreException.class, this::addRound);
+        assertNotNull(source.corruption());
+        assertEquals(List.of(300L), times());
+        mustComeOutWhole(good);
+    }
+
+    @Test
+    void aSnapshotThatWasCorruptBeforeItWasCopiedIsRejected() throws IOException {
+        ArchivedSnapshot snapshot = addRound();
+        archive.take(TASK, snapshot, folder.incoming(TASK), _ -> { });
+        folder.verifyIncoming(TASK, snapshot.offer());
+        StoreDamage.flipBit(StoreDamage.largest(folder.incoming(TASK), ".sst"));
+        assertThrows(IOException.class, () -> folder.verifyIncoming(TASK, snapshot.offer()));
+        assertFalse(Files.exists(folder.incoming(TASK)));
+    }
+
+    @Test
+    void otherUsersCannotReadSnapshots() throws IOException {
+        Files.createDirectories(archived(""), PosixFilePermissions.asFileAttribute(
+                PosixFilePermissions.fromString("rwxr-xr-x")));
+        addRound();
+        try (Stream<Path> all = Files.walk(home.resolve("archive"))) {
+            for (Path each : all.toList()) {
+                String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(each));
+                assertTrue(permissions.endsWith("---"), each + " has " + permissions);
+            }
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import static moldau.streams.engine.snapshot.OneStore.value;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,9 +22,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import moldau.client.TopicPartition;
+import moldau.streams.engine.task.StoreDamage;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.AfterEach;
@@ -33,9 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A store goes from one directory to another over a line that breaks and spoils bytes.
 class SnapshotLineTest {
-    private static final int KEYS = 300;
-    private static final MemberKey GIVER = new MemberKey();
-    private static final MemberKey TAKER = new MemberKey();
+    private static final int KEYS = 1_500;
+    /// What a break costs beyond the files: the handshake, the offer, and the TLS record that it tears.
+    private static final long BREAK_BYTES = 5_000 + (16 << 10);
+    private static final MemberCertificate GIVER = new MemberCertificate();
+    private static final MemberCertificate TAKER = new MemberCertificate();
 
     @TempDir
     private Path home;
@@ -43,8 +51,32 @@ class SnapshotLineTest {
     private StreamTask source;
     private SnapshotServer server;
     private SnapshotFolder folder;
+    private final KeptProof proof = new KeptProof();
     /// What came over the line in the last call.
     private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+
+    private String expected = GIVER.fingerprint();
+
+    /// In place of the brokers, which keep the token of a user who may read the changelog.
+    private static final class KeptProof implements ReadProof {
+        volatile UnaryOperator<String> kept = token -> token;
+        private volatile String token;
+
+        @Override
+        public void leave(TaskId task, Collection<TopicPartition> changelogs, String left) {
+            token = kept.apply(left);
+        }
+
+        @Override
+        public boolean isThere(TaskId task, Collection<TopicPartition> changelogs, String wanted) {
+            return changelogs.equals(List.of(CHANGELOG)) && wanted.equals(token);
+        }
+
+        @Override
+        public void remove(TaskId task) {
+            token = null;
+        }
+    }
 
     private StreamTask task(String instance) {
         return OneStore.task(home.resolve(instance));
@@ -57,11 +89,11 @@ class SnapshotLineTest {
         for (int key = 0; key < KEYS; key++) store(source).put(key, value(key));
         source.logged(Map.of(CHANGELOG, KEYS - 1L));
         store(source).put(0, "not committed");
-        server = new SnapshotServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), GIVER, false, -1);
-        server.serve("snapshots", new SnapshotSource() {
+        server = new SnapshotServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), GIVER, proof, -1);
+        server.serve(Thread::new, new SnapshotSource() {
             @Override
             public boolean isMember(String key) {
-                return key.equals(TAKER.text());
+                return key.equals(TAKER.fingerprint());
             }
 
             @Override
@@ -81,14 +113,14 @@ class SnapshotLineTest {
     }
 
     /// One call, through a relay that ends the line or spoils a byte when so many have come.
-    private SnapshotOffer fetch(MemberKey own, boolean isPrivate, long faultAt, boolean spoils) throws Exception {
+    private SnapshotOffer fetch(MemberCertificate own, long faultAt, boolean spoils) throws Exception {
         heard.reset();
         Thread relay = null;
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                SnapshotFetch fetch = new SnapshotFetch()) {
+                SnapshotFetch fetch = new SnapshotFetch(own, proof)) {
             relay = Thread.ofPlatform().start(() -> relay(listener, faultAt, spoils));
-            SnapshotOffer offer =
-                    fetch.ask((InetSocketAddress) listener.getLocalSocketAddress(), own, GIVER.text(), isPrivate, TASK);
+            SnapshotOffer offer = fetch.ask(
+                    (InetSocketAddress) listener.getLocalSocketAddress(), expected, TASK, List.of(CHANGELOG));
             fetch.take(offer, folder.incoming(TASK), _ -> { });
             return offer;
         } finally {
@@ -136,17 +168,17 @@ class SnapshotLineTest {
         long sent = 0;
         int breaks = 0;
         SnapshotOffer offer = null;
-        // First within the greeting and the offer, then within the files.
-        for (long faultAt = 0; offer == null; faultAt += random.nextInt(faultAt < 400 ? 150 : 20_000)) {
+        // First within the handshake and the offer, then within the files.
+        for (long faultAt = 0; offer == null; faultAt += random.nextInt(faultAt < 3_000 ? 1_500 : 100_000)) {
             try {
-                offer = fetch(TAKER, random.nextBoolean() && faultAt < 400, faultAt, false);
+                offer = fetch(TAKER, faultAt, false);
             } catch (IOException _) {
                 breaks++;
             }
             sent += Math.min(faultAt, heard.size());
         }
         assertTrue(breaks > 8, "breaks: " + breaks);
-        assertTrue(sent < offer.bytes() + breaks * 5_000L, sent + " were sent for " + offer.bytes());
+        assertTrue(sent < offer.bytes() + breaks * BREAK_BYTES, sent + " were sent for " + offer.bytes());
         folder.sync(TASK, folder.install(TASK, offer));
         folder.recover(List.of(TASK));
         mustBeWhole();
@@ -154,9 +186,8 @@ class SnapshotLineTest {
 
     @Test
     void whatIsSpoiledOnTheLineOrOnTheDiskIsFetchedAgain() throws Exception {
-        assertThrows(IOException.class, () -> fetch(TAKER, false, 100_000, true));
-        assertThrows(IOException.class, () -> fetch(TAKER, true, 100_000, true));
-        SnapshotOffer offer = fetch(TAKER, false, -1, false);
+        assertThrows(IOException.class, () -> fetch(TAKER, 100_000, true));
+        SnapshotOffer offer = fetch(TAKER, -1, false);
         Path table = offer.stores().getFirst().files().stream().filter(each -> each.bytes() > 100_000)
                 .map(each -> folder.incoming(TASK).resolve("rocksdb/s").resolve(each.path())).findFirst().orElseThrow();
         byte[] right = Files.readAllBytes(table);
@@ -165,7 +196,7 @@ class SnapshotLineTest {
         Files.write(table, spoiled);
         Path stray = Files.write(table.resolveSibling("000099.log"), spoiled);
 
-        offer = fetch(TAKER, true, -1, false);
+        offer = fetch(TAKER, -1, false);
 
         assertArrayEquals(right, Files.readAllBytes(table));
         assertFalse(Files.exists(stray));
@@ -176,7 +207,7 @@ class SnapshotLineTest {
 
     @Test
     void aStoreThatMayNotHaveReachedTheDiskIsDeletedAtTheNextStart() throws Exception {
-        folder.install(TASK, fetch(TAKER, false, -1, false));
+        folder.install(TASK, fetch(TAKER, -1, false));
 
         folder.recover(List.of(TASK));
 
@@ -187,9 +218,41 @@ class SnapshotLineTest {
 
     @Test
     void oneWhoIsNoMemberGetsNothing() {
-        String said = assertThrows(IOException.class, () -> fetch(new MemberKey(), false, -1, false)).getMessage();
+        assertThrows(IOException.class, () -> fetch(new MemberCertificate(), -1, false));
+        mustHaveGotNothing();
+    }
+
+    private void mustHaveGotNothing() {
+        assertFalse(Files.exists(folder.incoming(TASK)));
+        assertTrue(heard.size() < 4_000, "more than a handshake came: " + heard.size());
+    }
+
+    @Test
+    void nothingIsTakenFromAnInstanceWithAnotherCertificate() {
+        expected = TAKER.fingerprint();
+        String said = assertThrows(IOException.class, () -> fetch(TAKER, -1, false)).getMessage();
         assertTrue(said.contains("member of the group"), said);
-        assertEquals(1, heard.size());
+        mustHaveGotNothing();
+    }
+
+    @Test
+    void aMemberGetsNothingWithoutItsOwnProofThatItMayReadTheChangelog() {
+        for (UnaryOperator<String> kept : List.<UnaryOperator<String>>of(_ -> null,
+                _ -> ReadProof.token(new UUID(0, 0), TAKER.fingerprint()),
+                token -> token.replace(TAKER.fingerprint(), GIVER.fingerprint()))) {
+            proof.kept = kept;
+            String said = assertThrows(IOException.class, () -> fetch(TAKER, -1, false)).getMessage();
+            assertTrue(said.contains("may read [" + CHANGELOG + "]"), said);
+            mustHaveGotNothing();
+        }
+    }
+
+    @Test
+    void aCorruptFileIsNotSentAndItsTaskHearsOfIt() throws IOException {
+        source.files().get("s").snapshot(home.resolve("flushed"));
+        StoreDamage.flipBit(StoreDamage.largest(home.resolve("giver"), ".sst"));
+        assertThrows(IOException.class, () -> fetch(TAKER, -1, false));
+        assertNotNull(source.corruption());
     }
 
     @Test

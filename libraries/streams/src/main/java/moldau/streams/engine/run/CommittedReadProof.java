@@ -1,0 +1,98 @@
+package moldau.streams.engine.run;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.common.acl.AclOperation;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.streams.engine.snapshot.ReadProof;
+import moldau.streams.processor.TaskId;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A [ReadProof] in the group `<application.id>-moldau-snapshot-<task>`, which exists for a moment. The application's
+/// own group cannot take it: a changelog may be an input, whose committed offset must not change.
+final class CommittedReadProof implements ReadProof {
+    private static final Logger LOG = LoggerFactory.getLogger(CommittedReadProof.class);
+    /// What brokers answer who do not report permissions.
+    private static final int UNKNOWN_OPERATIONS = Integer.MIN_VALUE;
+
+    private final Admin admin;
+    private final String applicationId;
+
+    CommittedReadProof(Admin admin, String applicationId) {
+        this.admin = admin;
+        this.applicationId = applicationId;
+    }
+
+    private String group(TaskId task) {
+        return applicationId + "-moldau-snapshot-" + task;
+    }
+
+    /// Asks the brokers for this instance's own permissions. That convinces no other instance, but it keeps this one
+    /// from taking out of `moldau.snapshot.dir` what it could not read from the brokers.
+    ///
+    /// @return one of the topics that this instance may not read; null if there is none
+    String forbidden(Collection<TopicPartition> changelogs) {
+        MetadataRequest request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
+                .withIncludeTopicAuthorizedOperations(true).withTopics(changelogs.stream().map(TopicPartition::topic)
+                        .distinct().map(MetadataRequest.Topic.DEFAULT::withName).toList());
+        for (MetadataResponse.Topic each : admin.links().askAny(request, MetadataResponse.class).topics()) {
+            int operations = each.topicAuthorizedOperations();
+            boolean lacksRead = each.errorCode() == Errors.NONE && operations != UNKNOWN_OPERATIONS
+                    && (operations & 1 << AclOperation.READ.code()) == 0;
+            if (lacksRead || each.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED) return each.name();
+        }
+        return null;
+    }
+
+    @Override
+    public void leave(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException {
+        try {
+            // At the ends of the changelogs, the group shows no lag while it exists.
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            admin.offsets(changelogs, Admin.LATEST).forEach(
+                    (changelog, end) -> offsets.put(changelog, new OffsetAndMetadata(end, token)));
+            admin.groups().commitOffsets(group(task), offsets).forEach(
+                    (changelog, error) -> Refused.check(error, changelog.toString(), null));
+        } catch (Refused refused) {
+            if (refused.code() != Errors.GROUP_AUTHORIZATION_FAILED
+                    && refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) {
+                throw new IOException(refused.getMessage(), refused);
+            }
+            throw new Denied("this instance cannot prove that it may read the changelogs (" + refused.codeName()
+                    + "). Allow it Read on them, and Read and Delete on the groups with the prefix " + applicationId
+                    + "-moldau-");
+        }
+    }
+
+    @Override
+    public boolean isThere(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException {
+        try {
+            Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(group(task));
+            return changelogs.stream()
+                    .allMatch(each -> committed.containsKey(each) && token.equals(committed.get(each).metadata()));
+        } catch (Refused | Unreachable failure) {
+            throw new IOException("the offsets of group " + group(task) + " cannot be read: " + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    @Override
+    public void remove(TaskId task) {
+        try {
+            admin.groups().delete(group(task));
+        } catch (Refused | Unreachable failure) {
+            LOG.debug("The group {} stays until its offsets expire: {}", group(task), failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package moldau.streams.engine.run;
+
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The threads of an instance that run no tasks. An `Error` that escapes one of them, or the event loop of the
+/// instance's clients, fails the instance with that cause. It neither goes unnoticed nor reaches the host program's
+/// default handler, which often ends the process.
+final class HelperThreads {
+    private static final Logger LOG = LoggerFactory.getLogger(HelperThreads.class);
+    private static final long MEMORY_PAUSE_NANOS = 100_000_000;
+    /// A minute.
+    private static final int MEMORY_PAUSES_MAX = 600;
+
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private volatile Thread watcher;
+    private volatile boolean isClosed;
+
+    /// Starts the thread that reports the first failure. It is there beforehand, because no thread can be started while
+    /// memory is short, and the thread that fails may be one that must not wait for the program's handler.
+    void watch(String name, Consumer<Throwable> failed) {
+        Thread thread = new Thread(() -> {
+            while (failure.get() == null && !isClosed) LockSupport.park(this);
+            if (failure.get() != null) failed.accept(failure.get());
+        }, name);
+        thread.setDaemon(true);
+        watcher = thread;
+        thread.start();
+    }
+
+    /// Callable from any thread. It allocates nothing.
+    void fail(Throwable cause) {
+        if (failure.compareAndSet(null, cause)) LockSupport.unpark(watcher);
+    }
+
+    /// Null while nothing has failed.
+    Throwable failure() {
+        return failure.get();
+    }
+
+    /// An exception is only logged: the tasks can go on without any of this work.
+    Runnable guarded(Runnable work) {
+        return () -> {
+            try {
+                runLogged(work);
+            } catch (Throwable cause) {
+                fail(cause);
+            }
+        };
+    }
+
+    private static void runLogged(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException failure) {
+            LOG.error("{} failed", Thread.currentThread().getName(), failure);
+        }
+    }
+
+    Thread start(String name, Runnable work) {
+        return Thread.ofVirtual().name(name).start(guarded(work));
+    }
+
+    /// For daemon threads that read and write files.
+    ///
+    /// @param prefix of their names, before a number
+    ThreadFactory factory(String prefix) {
+        AtomicInteger count = new AtomicInteger();
+        return work -> {
+            Thread thread = new Thread(guarded(work), prefix + count.incrementAndGet());
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /// Takes a step of ending that must not be lost because another part of the program holds all memory for a while.
+    ///
+    /// @param step must be safe to repeat
+    static void whenMemoryAllows(Runnable step) {
+        for (int pauses = 0; ; pauses++) {
+            try {
+                step.run();
+                return;
+            } catch (OutOfMemoryError full) {
+                if (pauses == MEMORY_PAUSES_MAX) throw full;
+                LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
+            }
+        }
+    }
+
+    void close() {
+        isClosed = true;
+        LockSupport.unpark(watcher);
+    }
+}
