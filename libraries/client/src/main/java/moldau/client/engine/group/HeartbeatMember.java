@@ -9,7 +9,6 @@ import moldau.base.settings.Settings;
 import moldau.client.Assignor;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
@@ -21,8 +20,7 @@ import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse.Assignment;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import moldau.wire.message.Response;
 
 /// A place in a group that its broker shares out (KIP-848): does what [HeartbeatMembership] says. The member gives up
 /// what it is not to have, reads what is new, and says so with the next heartbeat.
@@ -30,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /// Heartbeats go on while records are worked on, so the machine is only touched under its lock. Partitions change
 /// hands on the consumer's thread, in a poll.
 public final class HeartbeatMember implements GroupMember {
-    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMember.class);
     private static final int TICK_MS = 100;
 
     private final ConsumerContext context;
@@ -40,19 +37,13 @@ public final class HeartbeatMember implements GroupMember {
     private final HeartbeatMembership membership;
     private final String instanceId;
     private final String memberId;
-    private final int pollMsMax;
-    private volatile long lastPollMs;
-    private volatile boolean isFinding;
-    /// What the next poll throws. The member is silent until then.
-    private volatile RuntimeException failure;
-    private volatile boolean closed;
+    private final HeartbeatSender<ConsumerGroupHeartbeatRequest> sender;
     /// What is to be read and is not yet, or not all of it; null if nothing is due.
     private Assignment target;
     private long targetMs;
     /// How often the names of the target's topics were asked for, and when that is done again.
     private int namesAsked;
     private long askNamesMs;
-    private boolean isTicking;
 
     public HeartbeatMember(ConsumerContext context, CoordinatorFinder coordinator, HeldPartitions held) {
         Settings settings = context.settings();
@@ -62,13 +53,14 @@ public final class HeartbeatMember implements GroupMember {
         this.held = held;
         this.instanceId = settings.find(ConsumerSettings.GROUP_INSTANCE_ID).orElse(null);
         this.memberId = Uuid.random(bits(links.random()), bits(links.random())).toString();
-        this.pollMsMax = settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS);
+        int pollMsMax = settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS);
         String rack = settings.get(ConsumerSettings.CLIENT_RACK);
         this.membership = new HeartbeatMembership(ConsumerGroupHeartbeatRequest.DEFAULT
                 .withGroupId(context.groupId()).withMemberId(memberId).withInstanceId(instanceId)
                 .withRackId(rack.isEmpty() ? null : rack).withRebalanceTimeoutMs(pollMsMax)
                 .withServerAssignor(settings.find(ConsumerSettings.GROUP_REMOTE_ASSIGNOR).orElse(null)),
                 context.backoffMs());
+        this.sender = new HeartbeatSender<>(context, coordinator, membership, new Answers(), TICK_MS);
     }
 
     private static long bits(Random random) {
@@ -156,25 +148,18 @@ public final class HeartbeatMember implements GroupMember {
         boolean isBehind = error == Errors.STALE_MEMBER_EPOCH || error == Errors.UNKNOWN_MEMBER_ID;
         if (!isBehind || !sent.equals(identity())) return;
         rejoin();
-        beat();
+        sender.beat();
     }
 
     @Override
     public void polled() {
-        lastPollMs = links.nowMs();
+        sender.polled();
         State state = locked(membership::state);
         if (state == State.UNSUBSCRIBED) return;
-        RuntimeException why = failure;
-        if (why != null) {
-            failure = null;
-            throw why;
-        }
         if (state == State.EXPELLED) drop();
         if (target != null) approach();
-        beat();
-        if (isTicking) return;
-        isTicking = true;
-        links.loop().insist(this::tick);
+        sender.beat();
+        sender.start();
     }
 
     private void drop() {
@@ -187,83 +172,33 @@ public final class HeartbeatMember implements GroupMember {
         }
     }
 
-    /// On the loop.
-    private void tick() {
-        if (closed) return;
-        links.loop().at(links.nowNanos() + TICK_MS * 1_000_000L, this::tick);
-        Endpoint at = coordinator.known();
-        // Nobody gains by the member's leaving while there is no coordinator to tell.
-        if (at == null || links.nowMs() - lastPollMs <= pollMsMax) {
-            if (isSettled()) beat();
-            return;
-        }
-        ConsumerGroupHeartbeatRequest farewell = locked(membership::expire);
-        if (farewell == null) return;
-        LOG.warn("The consumer leaves group {}: it was not polled for {} ms. Raise max.poll.interval.ms, or lower"
-                + " max.poll.records", context.groupId(), pollMsMax);
-        links.ask(at, farewell);
-    }
-
-    /// Sends a heartbeat if one is due. On any thread.
-    private void beat() {
-        long nowMs = links.nowMs();
-        if (closed || failure != null || nowMs < locked(membership::dueMs)) return;
-        Endpoint at = coordinator.known();
-        if (at == null) {
-            find();
-            return;
-        }
-        // Under the lock, so that it is not overtaken by the heartbeat that leaves.
-        synchronized (membership) {
-            ConsumerGroupHeartbeatRequest request = membership.beat(nowMs);
-            if (request == null) return;
-            links.ask(at, request).whenComplete((answer, why) -> {
-                if (why == null) heard(at, request, (ConsumerGroupHeartbeatResponse) answer, nowMs);
-                else unheard(at, request, why);
-            });
-        }
-    }
-
-    private void find() {
-        if (isFinding) return;
-        isFinding = true;
-        coordinator.find().whenComplete((_, why) -> {
-            isFinding = false;
-            if (why == null) beat();
-            else if (!CoordinatorFinder.passes(why)) fail(CoordinatorFinder.unchecked(why));
-        });
-    }
-
     private void fail(RuntimeException why) {
         if (!isSubscribed()) return;
-        failure = why instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION
+        sender.fail(why instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION
                 ? new Refused(refused.code(), "group " + context.groupId(), "the cluster does not offer"
-                        + " group.protocol=consumer; set group.protocol=classic (" + refused.words() + ")") : why;
-        context.inbox().nudge();
+                        + " group.protocol=consumer; set group.protocol=classic (" + refused.words() + ")") : why);
     }
 
-    private void unheard(Endpoint at, ConsumerGroupHeartbeatRequest request, Throwable why) {
-        if (why instanceof Unreachable) coordinator.forget(at);
-        else fail(CoordinatorFinder.unchecked(why));
-        synchronized (membership) {
-            membership.failed(request, links.nowMs());
-        }
-    }
-
-    /// On the loop.
-    private void heard(
-            Endpoint at, ConsumerGroupHeartbeatRequest request, ConsumerGroupHeartbeatResponse answer, long sentMs) {
-        long nowMs = links.nowMs();
-        context.observer().took(Timed.HEARTBEAT, nowMs - sentMs);
-        if (CoordinatorFinder.hasMoved(answer.errorCode())) coordinator.forget(at);
-        switch (locked(() -> membership.answered(request, answer, nowMs))) {
-            case NOTHING -> { }
-            case TAKE -> context.inbox().addForPoll(() -> aim(answer.assignment(), nowMs));
-            case LOSE -> context.inbox().nudge();
-            case FAIL -> {
-                context.observer().rebalanceFailed();
-                fail(new Refused(answer.errorCode(), "group " + context.groupId(), answer.errorMessage()));
+    private final class Answers implements HeartbeatSender.Member<ConsumerGroupHeartbeatRequest> {
+        @Override
+        public void answered(Endpoint at, ConsumerGroupHeartbeatRequest request, Response response, long sentMs) {
+            var answer = (ConsumerGroupHeartbeatResponse) response;
+            long nowMs = links.nowMs();
+            if (CoordinatorFinder.hasMoved(answer.errorCode())) coordinator.forget(at);
+            switch (locked(() -> membership.answered(request, answer, nowMs))) {
+                case NOTHING -> { }
+                case TAKE -> context.inbox().addForPoll(() -> aim(answer.assignment(), nowMs));
+                case LOSE -> context.inbox().nudge();
+                case FAIL -> {
+                    context.observer().rebalanceFailed();
+                    fail(new Refused(answer.errorCode(), "group " + context.groupId(), answer.errorMessage()));
+                }
             }
+        }
+
+        @Override
+        public void refused(ConsumerGroupHeartbeatRequest request, RuntimeException why) {
+            fail(why);
         }
     }
 
@@ -321,18 +256,11 @@ public final class HeartbeatMember implements GroupMember {
     public void unsubscribe(GroupMembershipOperation how, long deadlineMs) {
         boolean isBack = instanceId != null && how != GroupMembershipOperation.LEAVE_GROUP;
         ConsumerGroupHeartbeatRequest farewell = locked(() -> membership.unsubscribe(isBack));
-        failure = null;
-        if (farewell == null || how == GroupMembershipOperation.REMAIN_IN_GROUP && !isBack) return;
-        try {
-            Endpoint at = links.await(coordinator.find(), deadlineMs);
-            links.await(links.ask(at, farewell), deadlineMs);
-        } catch (Unreachable | Refused e) {
-            // It will be missed, which is the same, only later.
-        }
+        sender.leave(how == GroupMembershipOperation.REMAIN_IN_GROUP && !isBack ? null : farewell, deadlineMs);
     }
 
     @Override
     public void close() {
-        closed = true;
+        sender.close();
     }
 }

@@ -17,7 +17,7 @@ import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 ///
 /// A heartbeat says only what changed since the one before. All is said again after one that failed, for nobody knows
 /// what the coordinator has heard; it answers such a one with the whole assignment.
-final class HeartbeatMembership {
+final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartbeatRequest> {
     private static final int JOINS = 0;
     private static final int LEAVES = -1;
     /// A static member keeps its partitions until its session ends (KIP-345).
@@ -119,14 +119,19 @@ final class HeartbeatMembership {
         beatAtMs = Math.min(beatAtMs, nowMs);
     }
 
-    /// When the next heartbeat is due; [Long#MAX_VALUE] if something else has to happen first.
-    long dueMs() {
+    @Override
+    public boolean isIn() {
+        return state == State.IN;
+    }
+
+    @Override
+    public long dueMs() {
         if (unanswered != null || state == State.UNSUBSCRIBED || state == State.EXPELLED) return Long.MAX_VALUE;
         return truth.equals(said) ? Math.max(beatAtMs, notBeforeMs) : notBeforeMs;
     }
 
-    /// The heartbeat to send now; null if none is due.
-    ConsumerGroupHeartbeatRequest beat(long nowMs) {
+    @Override
+    public ConsumerGroupHeartbeatRequest beat(long nowMs) {
         if (nowMs < dueMs()) return null;
         boolean isWhole = said == null;
         boolean saysExpression = isWhole ? hasHadExpression : !truth.expression.equals(said.expression);
@@ -146,7 +151,8 @@ final class HeartbeatMembership {
     }
 
     /// No answer came to `request`, or one that is an error.
-    void failed(ConsumerGroupHeartbeatRequest request, long nowMs) {
+    @Override
+    public void failed(ConsumerGroupHeartbeatRequest request, long nowMs) {
         if (request != unanswered) return;
         unanswered = null;
         said = null;
@@ -181,7 +187,8 @@ final class HeartbeatMembership {
     /// The program has not polled for too long.
     ///
     /// @return what tells the coordinator; null if the member is not in the group anyway
-    ConsumerGroupHeartbeatRequest expire() {
+    @Override
+    public ConsumerGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
         out(State.EXPELLED);
         return farewell(introduction.instanceId() != null);

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.engine.group.CommitIdentity;
+import moldau.client.engine.group.HeartbeatSchedule;
 import moldau.streams.processor.TaskId;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
@@ -26,7 +27,7 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 ///
 /// It claims a task from the moment it is told of it until the thread has closed it. A broker may hand on at once
 /// what a member does not claim, and the thread may be opening the task just then.
-public final class StreamsMembership {
+public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHeartbeatRequest> {
     /// Codes of statuses.
     public static final byte MISSING_SOURCE_TOPICS = 1;
     public static final byte INCORRECTLY_PARTITIONED_TOPICS = 2;
@@ -150,13 +151,18 @@ public final class StreamsMembership {
         if (obeyed == null && !offsets.isEmpty()) hurry();
     }
 
-    /// When the next heartbeat is due; [Long#MAX_VALUE] if something else has to happen first.
+    @Override
+    public boolean isIn() {
+        return state == State.IN;
+    }
+
+    @Override
     public long dueMs() {
         if (unanswered != null || state == State.OUT || state == State.EXPELLED) return Long.MAX_VALUE;
         return said == null ? notBeforeMs : Math.max(beatAtMs, notBeforeMs);
     }
 
-    /// The heartbeat to send now; null if none is due.
+    @Override
     public StreamsGroupHeartbeatRequest beat(long nowMs) {
         if (nowMs < dueMs()) return null;
         // Kafka's broker takes a heartbeat without the endpoint to mean that there is none any more.
@@ -202,7 +208,7 @@ public final class StreamsMembership {
         return tasks;
     }
 
-    /// No answer came to `request`.
+    @Override
     public void failed(StreamsGroupHeartbeatRequest request, long nowMs) {
         if (request != unanswered) return;
         unanswered = null;
@@ -279,6 +285,7 @@ public final class StreamsMembership {
     /// The thread has not polled for too long.
     ///
     /// @return what tells the coordinator; null if the member is not in the group anyway
+    @Override
     public StreamsGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
         out(State.EXPELLED);

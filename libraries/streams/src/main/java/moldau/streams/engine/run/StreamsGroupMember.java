@@ -8,14 +8,13 @@ import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.client.Assignor;
 import moldau.client.Refused;
-import moldau.client.Unreachable;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
-import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
+import moldau.client.engine.group.HeartbeatSender;
 import moldau.client.engine.group.HeldPartitions;
 import moldau.client.net.Links;
 import moldau.streams.engine.group.StreamsMembership;
@@ -24,6 +23,7 @@ import moldau.streams.engine.group.StreamsMembership.State;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.TopologyException;
 import moldau.wire.Errors;
+import moldau.wire.message.Response;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
@@ -51,11 +51,7 @@ final class StreamsGroupMember implements GroupMember {
     private final String memberId = UUID.randomUUID().toString();
     private final String instanceId;
     private final int pollMsMax;
-    private volatile long lastPollMs;
-    private volatile boolean isFinding;
-    /// What the next poll throws. The member is silent until then.
-    private volatile RuntimeException failure;
-    private volatile boolean isClosed;
+    private final HeartbeatSender<StreamsGroupHeartbeatRequest> sender;
     private long obeyAtMs = Long.MIN_VALUE;
     // On the loop.
     private final Map<Byte, Long> statusSinceMs = new HashMap<>();
@@ -82,6 +78,7 @@ final class StreamsGroupMember implements GroupMember {
         this.instanceId = context.settings().find(ConsumerSettings.GROUP_INSTANCE_ID).orElse(null);
         this.pollMsMax = context.settings().get(ConsumerSettings.MAX_POLL_INTERVAL_MS);
         this.membership = new StreamsMembership(context.backoffMs());
+        this.sender = new HeartbeatSender<>(context, coordinator, membership, new Answers(), TICK_MS);
     }
 
     private <A> A locked(Supplier<A> step) {
@@ -114,7 +111,7 @@ final class StreamsGroupMember implements GroupMember {
 
     @Override
     public boolean isSubscribed() {
-        return !isClosed;
+        return !sender.isClosed();
     }
 
     @Override
@@ -165,19 +162,14 @@ final class StreamsGroupMember implements GroupMember {
 
     @Override
     public void polled() {
-        lastPollMs = links.nowMs();
-        RuntimeException why = failure;
-        if (why != null) {
-            failure = null;
-            throw why;
-        }
+        sender.polled();
         switch (locked(membership::state)) {
             case OUT -> join();
             case EXPELLED -> drop();
             case IN -> obey();
             case JOINING -> { }
         }
-        beat();
+        sender.beat();
     }
 
     private void join() {
@@ -186,7 +178,7 @@ final class StreamsGroupMember implements GroupMember {
                 .withMemberId(memberId).withInstanceId(instanceId).withRackId(rack.isEmpty() ? null : rack)
                 .withRebalanceTimeoutMs(pollMsMax);
         change(() -> membership.introduce(introduction));
-        links.loop().insist(this::tick);
+        sender.start();
     }
 
     private void drop() {
@@ -209,88 +201,42 @@ final class StreamsGroupMember implements GroupMember {
         change(() -> membership.report(sums, nowMs));
     }
 
-    /// On the loop.
-    private void tick() {
-        if (isClosed) return;
-        links.loop().at(links.nowNanos() + TICK_MS * 1_000_000L, this::tick);
-        Endpoint at = coordinator.known();
-        // Nobody gains by the member's leaving while there is no coordinator to tell.
-        if (at == null || links.nowMs() - lastPollMs <= pollMsMax) {
-            if (isSettled()) beat();
-            return;
+    private final class Answers implements HeartbeatSender.Member<StreamsGroupHeartbeatRequest> {
+        @Override
+        public void answered(Endpoint at, StreamsGroupHeartbeatRequest request, Response response, long sentMs) {
+            var answer = (StreamsGroupHeartbeatResponse) response;
+            short error = answer.errorCode();
+            if (CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
+            // Under the lock, so that no heartbeat leaves between an error and what is made of it.
+            synchronized (membership) {
+                if (!membership.answered(request, answer, links.nowMs())) return;
+                if (error == Errors.NONE) note(membership.statuses(), sentMs, answer.heartbeatIntervalMs());
+                else judge(request, error, answer.errorMessage());
+            }
+            context.inbox().nudge();
         }
-        StreamsGroupHeartbeatRequest farewell = locked(membership::expire);
-        if (farewell == null) return;
-        LOG.warn("A thread leaves group {}: it has not polled for {} ms. Raise max.poll.interval.ms, or lower"
-                + " max.poll.records", context.groupId(), pollMsMax);
-        links.ask(at, farewell);
-    }
 
-    /// Sends a heartbeat if one is due. On any thread.
-    private void beat() {
-        long nowMs = links.nowMs();
-        if (isClosed || failure != null || nowMs < locked(membership::dueMs)) return;
-        Endpoint at = coordinator.known();
-        if (at == null) {
-            find();
-            return;
-        }
-        // Under the lock, so that it is not overtaken by the heartbeat that leaves.
-        synchronized (membership) {
-            StreamsGroupHeartbeatRequest request = membership.beat(nowMs);
-            if (request == null) return;
-            links.ask(at, request).whenComplete((answer, why) -> {
-                if (why == null) heard(at, request, (StreamsGroupHeartbeatResponse) answer, nowMs);
-                else unheard(at, request, why);
-                context.inbox().nudge();
-            });
+        @Override
+        public void refused(StreamsGroupHeartbeatRequest request, RuntimeException why) {
+            if (request != null && why instanceof Refused refused) judge(request, refused.code(), refused.words());
+            else sender.fail(why);
         }
     }
 
-    private void find() {
-        if (isFinding) return;
-        isFinding = true;
-        coordinator.find().whenComplete((_, why) -> {
-            isFinding = false;
-            if (why == null) beat();
-            else if (!CoordinatorFinder.passes(why)) failure = CoordinatorFinder.unchecked(why);
-        });
-    }
-
-    private void unheard(Endpoint at, StreamsGroupHeartbeatRequest request, Throwable why) {
-        if (why instanceof Unreachable) coordinator.forget(at);
-        else if (why instanceof Refused refused) refused(request, refused.code(), refused.words());
-        else failure = CoordinatorFinder.unchecked(why);
-        change(() -> membership.failed(request, links.nowMs()));
-    }
-
-    private void heard(
-            Endpoint at, StreamsGroupHeartbeatRequest request, StreamsGroupHeartbeatResponse answer, long sentMs) {
-        long nowMs = links.nowMs();
-        context.observer().took(Timed.HEARTBEAT, nowMs - sentMs);
-        if (CoordinatorFinder.hasMoved(answer.errorCode())) coordinator.forget(at);
-        // Under the lock, so that no heartbeat leaves between an error and what is made of it.
-        synchronized (membership) {
-            if (!membership.answered(request, answer, nowMs)) return;
-            if (answer.errorCode() == Errors.NONE) note(membership.statuses(), sentMs, answer.heartbeatIntervalMs());
-            else refused(request, answer.errorCode(), answer.errorMessage());
-        }
-    }
-
-    private void refused(StreamsGroupHeartbeatRequest request, short error, String words) {
+    private void judge(StreamsGroupHeartbeatRequest request, short error, String words) {
         if (Errors.retriable(error) || StreamsMembership.isExpulsion(request, error)) return;
         boolean joins = request.topology() != null;
         if (refusedSinceMs < 0) refusedSinceMs = links.nowMs();
         boolean mayPass = joins && links.nowMs() - refusedSinceMs < SETTLE_MS;
         if (error == Errors.UNSUPPORTED_VERSION && joins) {
-            failure = new NotTaken("the cluster does not offer streams groups");
+            sender.fail(new NotTaken("the cluster does not offer streams groups"));
         } else if (error == Errors.GROUP_ID_NOT_FOUND) {
-            if (!mayPass) failure = new NotTaken("the group is of another kind until it is empty (" + words + ")");
+            if (!mayPass) sender.fail(new NotTaken("the group is of another kind until it is empty (" + words + ")"));
         } else if (error == Errors.UNRELEASED_INSTANCE_ID) {
             if (!hasSaidItWaits) LOG.warn("A thread waits to join group {}: {}", context.groupId(), words);
             hasSaidItWaits = true;
         } else if (error != Errors.INVALID_REQUEST || !mayPass) {
-            failure = new Refused(error, "group " + context.groupId(), words);
+            sender.fail(new Refused(error, "group " + context.groupId(), words));
         }
     }
 
@@ -301,10 +247,10 @@ final class StreamsGroupMember implements GroupMember {
         for (Status each : statuses) {
             long lastsMs = sentMs - statusSinceMs.computeIfAbsent(each.statusCode(), _ -> sentMs);
             if (each.statusCode() == StreamsMembership.INCORRECTLY_PARTITIONED_TOPICS) {
-                failure = new TopologyException(each.statusDetail());
+                sender.fail(new TopologyException(each.statusDetail()));
             } else if (each.statusCode() == StreamsMembership.MISSING_SOURCE_TOPICS && lastsMs >= 2L * intervalMs) {
-                failure = new MissingSourceTopicException(
-                        each.statusDetail() + " Create them, and start the application again.");
+                sender.fail(new MissingSourceTopicException(
+                        each.statusDetail() + " Create them, and start the application again."));
             } else if (each.statusCode() != StreamsMembership.ASSIGNMENT_DELAYED && lastsMs >= SETTLE_MS
                     && !each.statusDetail().equals(logged.put(each.statusCode(), each.statusDetail()))) {
                 LOG.warn("Group {} says: {}", context.groupId(), each.statusDetail());
@@ -322,17 +268,12 @@ final class StreamsGroupMember implements GroupMember {
     @Override
     public void close() {
         if (instanceId != null) leave(true, links.nowMs() + FAREWELL_MS);
-        isClosed = true;
+        sender.close();
     }
 
     private void leave(boolean isBack, long deadlineMs) {
         StreamsGroupHeartbeatRequest farewell = locked(() -> membership.leave(isBack));
-        isClosed = true;
-        if (farewell == null) return;
-        try {
-            links.await(links.ask(links.await(coordinator.find(), deadlineMs), farewell), deadlineMs);
-        } catch (Unreachable | Refused _) {
-            // It will be missed, which is the same, only later.
-        }
+        sender.close();
+        sender.leave(farewell, deadlineMs);
     }
 }
