@@ -1,7 +1,11 @@
 package moldau.swap.renamer;
 
-import java.util.List;
-import java.util.Map;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,24 +17,9 @@ public final class SwapNames {
     private static final Pattern OURS = Pattern.compile(
             "moldau([./])(?:base|wire|client|streams)\\1(?:[a-z][a-z0-9]*\\1)*(?:[A-Z]\\w*|package-info|$)");
 
-    /// Kafka's classes among those of `moldau.client`, whose others are the plain client.
-    private static final Map<String, String> CLASSES = Map.of(
-            "moldau.client.TopicPartition", "org.apache.kafka.common.TopicPartition",
-            "moldau.client.CommonClientConfigs", "org.apache.kafka.clients.CommonClientConfigs",
-            "moldau.client.ClientDnsLookup", "org.apache.kafka.clients.ClientDnsLookup",
-            "moldau.client.MetadataRecoveryStrategy", "org.apache.kafka.clients.MetadataRecoveryStrategy");
-
-    /// The first that fits counts.
-    private static final List<Map.Entry<String, String>> PACKAGES = List.of(
-            Map.entry("moldau.client.common.", "org.apache.kafka.common."),
-            Map.entry("moldau.client.producer.", "org.apache.kafka.clients.producer."),
-            Map.entry("moldau.client.consumer.", "org.apache.kafka.clients.consumer."),
-            Map.entry("moldau.client.admin.", "org.apache.kafka.clients.admin."),
-            Map.entry("moldau.client.parallel.", "org.apache.kafka.clients.parallel."),
-            Map.entry("moldau.streams.engine.", "moldau.swap.streams.engine."),
-            Map.entry("moldau.streams.topology.", "moldau.swap.streams.topology."),
-            Map.entry("moldau.streams.", "org.apache.kafka.streams."),
-            Map.entry("moldau.", "moldau.swap."));
+    /// Below the root of the repository. The renamer runs only in the build, and reads the table from the sources.
+    private static final String TABLE = "libraries/client/src/main/resources/META-INF/moldau/apache-names.properties";
+    private static final Properties APACHE_NAMES = readTable();
 
     private SwapNames() {}
 
@@ -42,8 +31,26 @@ public final class SwapNames {
     }
 
     private static String of(String name) {
-        if (CLASSES.containsKey(name)) return CLASSES.get(name);
-        var move = PACKAGES.stream().filter(each -> name.startsWith(each.getKey())).findFirst().orElseThrow();
-        return move.getValue() + name.substring(move.getKey().length());
+        // The name itself, and then its packages from the innermost outwards.
+        for (int end = name.length(); end > 0; end = name.lastIndexOf('.', end - 2) + 1) {
+            String apache = APACHE_NAMES.getProperty(name.substring(0, end));
+            if (apache == null) continue;
+            if (apache.isEmpty()) break;
+            return apache + name.substring(end);
+        }
+        return "moldau.swap." + name.substring("moldau.".length());
+    }
+
+    private static Properties readTable() {
+        Path root = Path.of("").toAbsolutePath();
+        while (root != null && !Files.exists(root.resolve(TABLE))) root = root.getParent();
+        if (root == null) throw new IllegalStateException("Run the renamer inside the repository: it needs " + TABLE);
+        var table = new Properties();
+        try (Reader in = Files.newBufferedReader(root.resolve(TABLE))) {
+            table.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return table;
     }
 }
