@@ -121,9 +121,9 @@ public final class Links implements AutoCloseable {
         var bootstrap = new ArrayList<Endpoint>();
         boolean wantsCanonical = settings.get(ConnectionSettings.CLIENT_DNS_LOOKUP)
                 .equals("resolve_canonical_bootstrap_servers_only");
-        for (String each : addresses) {
-            if (wantsCanonical) bootstrap.addAll(CanonicalNames.of(endpoint(each)));
-            else bootstrap.add(endpoint(each));
+        for (Endpoint each : BootstrapAddresses.of(addresses)) {
+            if (wantsCanonical) bootstrap.addAll(CanonicalNames.of(each));
+            else bootstrap.add(each);
         }
         String clientId = settings.get(ConnectionSettings.CLIENT_ID);
         World world = lent == null ? realWorld() : lent;
@@ -138,19 +138,6 @@ public final class Links implements AutoCloseable {
             throw e;
         }
         return links;
-    }
-
-    private static Endpoint endpoint(String text) {
-        int colon = text.lastIndexOf(':');
-        try {
-            String host = text.substring(0, Math.max(colon, 0));
-            if (host.startsWith("[") && host.endsWith("]")) host = host.substring(1, host.length() - 1);
-            if (!host.isEmpty()) return new Endpoint(host, Integer.parseInt(text.substring(colon + 1)));
-        } catch (IllegalArgumentException e) {
-            // Said below.
-        }
-        throw new IllegalArgumentException(
-                "bootstrap.servers has '" + text + "' where a host:port belongs");
     }
 
     public List<Endpoint> bootstrap() {
