@@ -34,6 +34,11 @@ public interface Network {
         return this;
     }
 
+    /// The same network with another send buffer for the connections we make, where there is any.
+    default Network sending(int bytes) {
+        return this;
+    }
+
     /// The addresses of a host as [Connection#peer] shows them; none if it is unknown. Blocks.
     default List<String> addresses(String host) {
         return List.of(host);

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.client.config.AdminSettings;
+import moldau.client.config.IgnoredClientSettings;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
@@ -68,6 +69,7 @@ public final class Admin implements AutoCloseable {
     /// @throws IllegalArgumentException naming all settings that are wrong
     public static Admin open(Map<String, String> settings) {
         Settings checked = Settings.parse(AdminSettings.TABLE, settings).orThrow();
+        IgnoredClientSettings.warn(IgnoredClientSettings.ADMIN, checked);
         int timeoutMs = checked.get(AdminSettings.DEFAULT_API_TIMEOUT_MS);
         List<String> controllers = checked.get(AdminSettings.BOOTSTRAP_CONTROLLERS);
         if (controllers == null || controllers.isEmpty()) return new Admin(Links.of(checked, timeoutMs));

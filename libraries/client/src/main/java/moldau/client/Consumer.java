@@ -18,6 +18,7 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.config.IgnoredClientSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.ConsumerContext;
@@ -303,6 +304,7 @@ public final class Consumer implements AutoCloseable {
             GroupMember.Protocol protocol, ConsumerObserver observer) {
         Settings checked = Settings.parse(ConsumerSettings.TABLE, settings).orThrow();
         ConsumerSettingsCheck.check(checked);
+        IgnoredClientSettings.warn(IgnoredClientSettings.CONSUMER, checked);
         Links links = Links.of(lent, checked, checked.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
         return new Consumer(links, checked, shape, protocol, observer);
     }

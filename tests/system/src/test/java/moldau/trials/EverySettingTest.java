@@ -1,6 +1,8 @@
 package moldau.trials;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
@@ -10,7 +12,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.Setting;
+import moldau.base.settings.SettingTable;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicDefaults;
@@ -25,9 +30,9 @@ class EverySettingTest {
     private static final String CONFIG = "moldau.broker.config.";
     private static final String SECURITY = "moldau.base.settings.SecuritySettings";
     /// Obeyed without a reader: by the controller, which knows keys only; as another name; by
-    /// refusing to start.
+    /// refusing to start; by allowing a combination of settings that is refused without it.
     private static final Set<String> OTHERWISE =
-            Set.of("unclean.leader.election.enable", "broker.id", "authorizer.class.name");
+            Set.of("unclean.leader.election.enable", "broker.id", "authorizer.class.name", "moldau.remote.compact");
 
     /// Read settings only to refuse a value or to show a default.
     private static final Set<String> SHOWS_OR_JUDGES = Set.of("Protection", "GroupBounds", "GroupConfigs");
@@ -48,11 +53,22 @@ class EverySettingTest {
                 .importPackages("moldau.broker", "moldau.server", "moldau.base.tls", "moldau.wire.sasl")) {
             for (JavaFieldAccess access : each.getFieldAccessesFromSelf()) note(each, access);
         }
+        check(BrokerSettings.TABLE, this::isObeyed, WithoutEffect.BROKER);
+        check(TopicSettings.TABLE, key -> ofTopics.contains(key) || OTHERWISE.contains(key), WithoutEffect.TOPIC);
+        check(GroupSettings.TABLE, ofGroups::contains, WithoutEffect.GROUP);
+
+        var larger = new SettingTable().include(TopicSettings.TABLE);
+        larger.add(Setting.ofInt("forgotten.ms", 1));
+        var failure = assertThrows(AssertionError.class, () -> check(larger, ofTopics::contains, WithoutEffect.TOPIC));
+        assertTrue(failure.getMessage().contains("forgotten.ms"), failure.getMessage());
+    }
+
+    private static void check(SettingTable table, Predicate<String> isRead, IgnoredSettings listed) {
         var silent = new ArrayList<String>();
         var warnedOfInVain = new ArrayList<String>();
-        for (Setting<?> each : BrokerSettings.TABLE.all()) {
-            boolean isObeyed = isObeyed(each.key());
-            boolean isWarnedOf = !WithoutEffect.why(each.key()).isEmpty();
+        for (Setting<?> each : table.all()) {
+            boolean isObeyed = isRead.test(each.key());
+            boolean isWarnedOf = !listed.why(each.key()).isEmpty();
             if (!isObeyed && !isWarnedOf) silent.add(each.key());
             if (isObeyed && isWarnedOf) warnedOfInVain.add(each.key());
         }

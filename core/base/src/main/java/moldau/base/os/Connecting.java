@@ -18,6 +18,7 @@ final class Connecting implements OsLoop.Ready {
     private final Endpoint to;
     private final OsLoop loop;
     private final int receiveBytes;
+    private final int sendBytes;
     private final OsConnection connection;
     private InetAddress[] addresses;
     private int tried;
@@ -25,10 +26,12 @@ final class Connecting implements OsLoop.Ready {
     private SelectionKey key;
 
     /// @param receiveBytes of the socket's buffer; -1 leaves it to the system
-    Connecting(Endpoint to, OsLoop loop, int receiveBytes, Network.Connection.Events events) {
+    /// @param sendBytes likewise
+    Connecting(Endpoint to, OsLoop loop, int receiveBytes, int sendBytes, Network.Connection.Events events) {
         this.to = to;
         this.loop = loop;
         this.receiveBytes = receiveBytes;
+        this.sendBytes = sendBytes;
         this.connection = new OsConnection(loop, to, events);
     }
 
@@ -76,6 +79,7 @@ final class Connecting implements OsLoop.Ready {
                 channel.configureBlocking(false);
                 // Before it connects: the window's scale depends on it.
                 if (receiveBytes > 0) channel.setOption(StandardSocketOptions.SO_RCVBUF, receiveBytes);
+                if (sendBytes > 0) channel.setOption(StandardSocketOptions.SO_SNDBUF, sendBytes);
                 connection.opening(channel);
                 InetSocketAddress address = new InetSocketAddress(addresses[tried++], to.port());
                 boolean connected = channel.connect(address);

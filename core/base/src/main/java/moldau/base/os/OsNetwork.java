@@ -18,19 +18,26 @@ import moldau.base.fault.NetworkFault;
 final class OsNetwork implements Network {
     private final Work work;
     private final int receiveBytes;
+    private final int sendBytes;
 
     OsNetwork(Work work) {
-        this(work, -1);
+        this(work, -1, -1);
     }
 
-    private OsNetwork(Work work, int receiveBytes) {
+    private OsNetwork(Work work, int receiveBytes, int sendBytes) {
         this.work = work;
         this.receiveBytes = receiveBytes;
+        this.sendBytes = sendBytes;
     }
 
     @Override
     public Network receiving(int bytes) {
-        return new OsNetwork(work, bytes);
+        return new OsNetwork(work, bytes, sendBytes);
+    }
+
+    @Override
+    public Network sending(int bytes) {
+        return new OsNetwork(work, receiveBytes, bytes);
     }
 
     @Override
@@ -78,7 +85,7 @@ final class OsNetwork implements Network {
 
     @Override
     public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
-        Connecting connecting = new Connecting(to, (OsLoop) loop, receiveBytes, events);
+        Connecting connecting = new Connecting(to, (OsLoop) loop, receiveBytes, sendBytes, events);
         connecting.begin(work);
         return connecting.connection();
     }

@@ -48,6 +48,9 @@ public final class TokenSource implements Bearer.Supplier {
             throw new IllegalArgumentException("sasl.oauthbearer.client.credentials.client.id is missing");
         }
         String scope = settings.find(SecuritySettings.SASL_OAUTHBEARER_SCOPE).orElse(options.getOrDefault("scope", ""));
+        if (settings.get(SecuritySettings.SASL_OAUTHBEARER_HEADER_URLENCODE)) {
+            return new TokenSource(world, url, encoded(id), new Secret(encoded(secret.reveal())), scope);
+        }
         return new TokenSource(world, url, id, secret, scope);
     }
 

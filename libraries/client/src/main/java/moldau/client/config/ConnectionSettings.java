@@ -69,7 +69,7 @@ public final class ConnectionSettings {
                     .note("Length of one sample of a metric."));
     public static final Setting<Integer> RECEIVE_BUFFER_BYTES =
             TABLE.add(ofInt(ClientKeys.RECEIVE_BUFFER_BYTES, 65_536).atLeast(-1)
-                    .note("Receive buffer of sockets; -1 leaves it to the system."));
+                    .note("Receive buffer of sockets. The operating system chooses it unless this is set."));
     public static final Setting<Long> RECONNECT_BACKOFF_MAX_MS =
             TABLE.add(ofLong(ClientKeys.RECONNECT_BACKOFF_MAX_MS, 1_000).atLeast(0).low()
                     .note("Longest pause before connecting again."));
@@ -91,7 +91,7 @@ public final class ConnectionSettings {
                     .note("The security protocol of connections to brokers."));
     public static final Setting<Integer> SEND_BUFFER_BYTES =
             TABLE.add(ofInt(ClientKeys.SEND_BUFFER_BYTES, 131_072).atLeast(-1)
-                    .note("Send buffer of sockets; -1 leaves it to the system."));
+                    .note("Send buffer of sockets. The operating system chooses it unless this is set."));
     public static final Setting<Long> SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS =
             TABLE.add(ofLong(ClientKeys.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS,
                     ClientDefaults.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS)

@@ -23,13 +23,25 @@ final class Security {
         if (!protocol.equals("PLAINTEXT") && SecurityPlugins.areNamed(settings)) plugins =
                 new SecurityPlugins(settings);
         return switch (protocol) {
-            case "PLAINTEXT" -> world.network();
+            case "PLAINTEXT" -> plain(world, settings);
             case "SSL" -> encrypted(world, settings);
-            case "SASL_PLAINTEXT" -> new SaslNetwork(world.network(), world, credentials(world, settings));
+            case "SASL_PLAINTEXT" -> new SaslNetwork(plain(world, settings), world, credentials(world, settings));
             case "SASL_SSL" -> new SaslNetwork(
                     encrypted(world, settings), world, credentials(world, settings));
             default -> throw new IllegalArgumentException("security.protocol " + protocol + " is none");
         };
+    }
+
+    /// Socket buffers that are not set are left to the operating system, which grows them with the traffic.
+    private static Network plain(World world, Settings settings) {
+        Network network = world.network();
+        if (settings.isGiven(ConnectionSettings.RECEIVE_BUFFER_BYTES)) {
+            network = network.receiving(settings.get(ConnectionSettings.RECEIVE_BUFFER_BYTES));
+        }
+        if (settings.isGiven(ConnectionSettings.SEND_BUFFER_BYTES)) {
+            network = network.sending(settings.get(ConnectionSettings.SEND_BUFFER_BYTES));
+        }
+        return network;
     }
 
     private Credentials credentials(World world, Settings settings) {
@@ -40,7 +52,7 @@ final class Security {
     private Network encrypted(World world, Settings settings) {
         TlsEngines engines = plugins == null ? null : plugins.engines();
         if (engines == null) engines = TlsIdentity.read(settings, world::file, TlsIdentity.ClientCertificate.NONE);
-        return new TlsNetwork(world.network(), world.clock(), world.work(), engines, (_, _) -> {});
+        return new TlsNetwork(plain(world, settings), world.clock(), world.work(), engines, (_, _) -> {});
     }
 
     void close() {

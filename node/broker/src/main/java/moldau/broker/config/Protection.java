@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 
 /// What settings ask for against strangers and this version does not have: rules of who may do what (ACLs);
@@ -30,6 +32,8 @@ final class Protection {
         var protection = new Protection(settings);
         protection.checkCertificates();
         protection.checkAuthorizer();
+        protection.checkGuard(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS, "which credentials are valid");
+        protection.checkGuard(SecuritySettings.SSL_ENGINE_FACTORY_CLASS, "which certificates are trusted");
         return List.copyOf(protection.complaints);
     }
 
@@ -54,6 +58,18 @@ final class Protection {
             if (isIts && (spoken == SecurityProtocol.SSL || spoken == SecurityProtocol.SASL_SSL)) return true;
         }
         return false;
+    }
+
+    /// Apache Kafka's own classes do what a node does without them. Any other may refuse clients that a node accepts.
+    private void checkGuard(Setting<String> plugIn, String decision) {
+        settings.given().forEach((key, text) -> {
+            boolean isIt = key.equals(plugIn.key())
+                    || key.startsWith("listener.name.") && key.endsWith("." + plugIn.key());
+            if (!isIt || text.isBlank() || text.strip().startsWith("org.apache.kafka.")) return;
+            complaints.add(key + " names a plug-in that decides " + decision + " (" + text.strip() + "). Moldau does"
+                    + " not load it, and could accept clients that the plug-in would refuse. Remove the setting and"
+                    + " configure the built-in authentication instead.");
+        });
     }
 
     private void checkAuthorizer() {

@@ -1,10 +1,15 @@
 package moldau.broker.config;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import moldau.base.Printable;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ConfigResource;
 
 /// Settings that are taken, because files of Apache Kafka have them, and change nothing here.
 /// Whoever gives one is told so at start: better than to believe in a limit or a report that is not
@@ -114,7 +119,49 @@ public final class WithoutEffect {
             Map.entry("socket.connection.setup.timeout.",
                     "a connection is given up with the request that waits for it")));
 
+    /// Every setting of [TopicSettings] has an effect.
+    public static final IgnoredSettings TOPIC = IgnoredSettings.NONE;
+
+    /// The settings of [GroupSettings] that have no effect.
+    public static final IgnoredSettings GROUP = IgnoredSettings.NONE
+            .and(LOOPS, GroupSettings.CONSUMER_ASSIGNOR_OFFLOAD_ENABLE, GroupSettings.SHARE_ASSIGNOR_OFFLOAD_ENABLE,
+                    GroupSettings.STREAMS_ASSIGNOR_OFFLOAD_ENABLE)
+            .and(NO_WARM_UP, GroupSettings.STREAMS_NUM_WARMUP_REPLICAS)
+            .and("streams groups are assigned by sticky", GroupSettings.STREAMS_ASSIGNOR_NAME);
+
     private WithoutEffect() {}
+
+    /// A sentence for each setting without effect that a change of the metadata has set on a topic, a group or a
+    /// broker.
+    public static List<String> warnings(ClusterDelta delta) {
+        var warnings = new ArrayList<String>();
+        for (ConfigResource resource : delta.configs()) {
+            Map<String, String> before = delta.before().config(resource).toMap();
+            delta.after().config(resource).toMap().forEach((key, value) -> {
+                String why = listOf(resource).why(key);
+                if (why.isEmpty() || Objects.equals(value, before.get(key))) return;
+                warnings.add(key + " of " + named(resource) + " has no effect: " + why + ".");
+            });
+        }
+        return warnings;
+    }
+
+    private static IgnoredSettings listOf(ConfigResource resource) {
+        return switch (resource.type()) {
+            case ConfigResource.TOPIC -> TOPIC;
+            case ConfigResource.GROUP -> GROUP;
+            case ConfigResource.BROKER -> BROKER;
+            default -> IgnoredSettings.NONE;
+        };
+    }
+
+    private static String named(ConfigResource resource) {
+        return switch (resource.type()) {
+            case ConfigResource.TOPIC -> "topic " + resource.name();
+            case ConfigResource.GROUP -> "group " + Printable.of(resource.name());
+            default -> resource.name().isEmpty() ? "all brokers" : "broker " + resource.name();
+        };
+    }
 
     /// Why a broker setting has no effect; empty if it has one.
     public static String why(String key) {

@@ -33,6 +33,19 @@ class ProtectionTest {
     }
 
     @Test
+    void aPlugInThatGuardsAListenerIsRefusedUnlessItIsApaches() {
+        String node = NODE + "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n";
+        String handler = "listener.name.external.oauthbearer.sasl.server.callback.handler.class";
+
+        for (String key : List.of(handler, "sasl.server.callback.handler.class", "ssl.engine.factory.class")) {
+            assertTrue(refused(node + key + "=a.B").startsWith(key + " names a plug-in that decides which"));
+        }
+        NodeSettings good = Nodes.read(PropertiesText.parse(node + handler
+                + "=org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler"));
+        assertDoesNotThrow(() -> SettingsRefused.unlessProtected(good));
+    }
+
+    @Test
     void rulesAreKeptByTheStandardAuthorizerOnly() {
         String node = NODE + "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\nauthorizer.class.name=";
         String standard = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

@@ -12,6 +12,7 @@ import moldau.client.Event;
 import moldau.client.Receipt;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.config.IgnoredClientSettings;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -70,6 +71,7 @@ public final class ProducerEngine {
     public static ProducerEngine open(Face face, World lent, Settings settings, SendObserver observer) {
         Partitioning.check(settings);
         SendLimits limits = SendLimits.of(settings, face);
+        IgnoredClientSettings.warn(IgnoredClientSettings.PRODUCER, settings);
         return new ProducerEngine(face, Links.of(lent, settings, limits.blockMs()), settings, limits, observer);
     }
 

@@ -26,6 +26,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.TopicIdPartition;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.config.IgnoredClientSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
@@ -105,6 +106,7 @@ public final class ShareWorker<R> {
     /// As above, in a world that is lent, such as a simulated one. A [#poll] without a timeout does not block there.
     public ShareWorker(World lent, Map<String, String> texts, DeliveryShape<R> shape, Runnable beforeWait) {
         Settings settings = Settings.parse(ConsumerSettings.TABLE, texts).orThrow();
+        IgnoredClientSettings.warn(IgnoredClientSettings.SHARE_CONSUMER, settings);
         this.links = Links.of(lent, settings, settings.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
         this.context = new ConsumerContext(links,
                 new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS)),
