@@ -17,6 +17,8 @@ final class LifeClock implements Clock {
     private final AtomicLong controllerAheadNanos = new AtomicLong();
     /// Null until there are loops.
     private volatile Loop controller;
+    /// The time at which the timers of the data loops stand still; null while they run.
+    private volatile Long heldNanos;
 
     LifeClock(LongSupplier dateAheadMs) {
         this.dateAheadMs = dateAheadMs;
@@ -28,8 +30,39 @@ final class LifeClock implements Clock {
 
     @Override
     public long nowNanos() {
+        return System.nanoTime() + (isOnController() ? controllerAheadNanos : dataAheadNanos).get();
+    }
+
+    private boolean isOnController() {
         Loop apart = controller;
-        return System.nanoTime() + (apart != null && apart.isCurrent() ? controllerAheadNanos : dataAheadNanos).get();
+        return apart != null && apart.isCurrent();
+    }
+
+    /// The clock by which the loops run their timers: this one, except between [#holdTimers] and [#releaseTimers].
+    Clock ofTimers() {
+        return new Clock() {
+            @Override
+            public long nowNanos() {
+                // In this order, so that a loop cannot see a leap and miss that its timers were held before the leap.
+                long nowNanos = LifeClock.this.nowNanos();
+                Long held = heldNanos;
+                return held == null || isOnController() ? nowNanos : held;
+            }
+
+            @Override
+            public long wallMs() {
+                return LifeClock.this.wallMs();
+            }
+        };
+    }
+
+    /// No timer of a data loop becomes due from now on. Requests are still served.
+    void holdTimers() {
+        heldNanos = nowNanos();
+    }
+
+    void releaseTimers() {
+        heldNanos = null;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import moldau.base.Disk;
@@ -28,13 +29,15 @@ final class LifeWorld extends OsWorld {
     private final HeldPorts ports;
     private final Map<LogDir, MemoryDisk> memory;
     private final Consumer<Throwable> failures;
+    private final AtomicReference<Throwable> failure;
     private final Map<LogDir, FolderDisk> folders = new ConcurrentHashMap<>();
     private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
 
     private LifeWorld(Options options, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
-            Consumer<Throwable> failures) {
-        super(options, clock);
+            Consumer<Throwable> failures, AtomicReference<Throwable> failure) {
+        super(options, clock.ofTimers());
+        this.failure = failure;
         this.clock = clock;
         this.ports = ports;
         this.memory = memory;
@@ -46,16 +49,28 @@ final class LifeWorld extends OsWorld {
     /// @param failures hears of what would halt a process of the node's own
     static LifeWorld of(String name, int loops, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
             Consumer<Throwable> failures) {
-        Options options = Options.standard().withName(name).withLoops(loops).withWorkers(WORKERS)
-                .withBugs((where, what) -> {
-                    LOG.error("A task on {} failed", where, what);
-                    failures.accept(what);
-                });
-        return new LifeWorld(options, clock, ports, memory, failures);
+        var failure = new AtomicReference<Throwable>();
+        Consumer<Throwable> noted = why -> {
+            failure.compareAndSet(null, why);
+            failures.accept(why);
+        };
+        // The failure is noted first, because there may be no memory for the log.
+        Options options = Options.embedded((where, what) -> {
+            noted.accept(what);
+            LOG.error("A task on {} failed", where, what);
+        });
+        // A node serves until it is closed, also in a program whose main method has returned.
+        return new LifeWorld(options.withName(name).withLoops(loops).withWorkers(WORKERS).withDaemon(false), clock,
+                ports, memory, noted, failure);
     }
 
     void failed(Throwable why) {
         failures.accept(why);
+    }
+
+    /// The first thing that went wrong inside the node in this life; null if nothing has.
+    Throwable failure() {
+        return failure.get();
     }
 
     @Override
@@ -89,8 +104,8 @@ final class LifeWorld extends OsWorld {
         return (lane, job, answerOn, done) -> pool.run(lane, () -> {
             if (workers.add(Thread.currentThread())) workers.removeIf(each -> !each.isAlive());
             if (!isOver) job.run();
-        }, answerOn, failure -> {
-            if (!isOver) done.done(failure);
+        }, answerOn, why -> {
+            if (!isOver) done.done(why);
         });
     }
 

@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 /// machine's.
 ///
 /// When it leaps ahead, all that would have fallen due meanwhile does so at once: retention and compaction, the ends of
-/// transactions, of members' sessions and of locks on records. Only the nodes do not miss each other.
+/// transactions, of silent members' sessions and of locks on records. The nodes do not miss each other, and a member
+/// that goes on sending heartbeats stays in its group.
 public final class NodeClock {
     private final Supplier<List<NodeLife>> running;
     private volatile long aheadMs;
@@ -23,10 +24,18 @@ public final class NodeClock {
     }
 
     /// Lets `time` pass. What fell due has begun when this returns; what it has to write or delete may take a moment.
+    /// It waits for the next heartbeat of each group member, up to `heartbeat.interval.ms` in a classic group.
     public synchronized void advance(Duration time) {
         if (time.isNegative()) throw new IllegalArgumentException("time passes forwards: set(...) goes back");
         aheadMs = Math.addExact(aheadMs, time.toMillis());
-        for (NodeLife each : running.get()) each.leap(time);
+        List<NodeLife> lives = running.get();
+        try {
+            for (NodeLife each : lives) each.leap(time);
+            long leaptNanos = System.nanoTime();
+            for (NodeLife each : lives) each.catchUp(leaptNanos);
+        } finally {
+            lives.forEach(NodeLife::releaseTimers);
+        }
     }
 
     /// Puts the clock to `time`. Forwards that is [#advance]; backwards only the date changes, and no deadline moves.

@@ -40,14 +40,16 @@ final class NodeLife {
     private final LifeWorld world;
     private final Loop controller;
     private final Node node;
+    private final LiveMembers members;
 
     /// Opens the directories, and goes on by itself.
     NodeLife(LifeWorld world, NodeSettings settings, String clusterId, OrderedFaults faults) {
         this.world = world;
         this.controller = world.loops().controller();
+        this.members = new LiveMembers(settings.settings());
         formatIfEmpty(settings, clusterId);
         this.node = Node.launch(world, settings, clusterId,
-                handlers -> new FaultyApis(new ShortPolls(handlers), faults, world.clock()));
+                handlers -> new FaultyApis(new ShortPolls(members.before(handlers)), faults, world.clock()));
         node.broken().thenAccept(world::failed);
     }
 
@@ -75,6 +77,7 @@ final class NodeLife {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!isDone(node.ready(), LEAP_AGAIN)) {
             if (System.nanoTime() - deadline > 0) throw late("its start");
+            if (!node.ready().isDone()) checkWell("its start");
             if (isAlone) controller.insist(this::outliveFormerSession);
         }
         outcome(node.ready(), "its start");
@@ -118,14 +121,28 @@ final class NodeLife {
     void await(String what, Predicate<ClusterImage> wanted) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!shows(image -> wanted.test(image) && node.appliedEnd() >= node.imageEnd())) {
+            checkWell(what);
             if (System.nanoTime() - deadline > 0) throw late(what);
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
         }
     }
 
-    /// Returns when the timers that fell due by it have run: they come before one that is set afterwards.
+    /// Moves the clock, and holds back what is due by that until [#catchUp].
     void leap(Duration time) {
+        world.clock().holdTimers();
         world.clock().leap(time);
+    }
+
+    /// Waits until each live member of a group has renewed its session, and then runs what is due. It returns when the
+    /// timers that fell due have run: they come before one that is set afterwards.
+    ///
+    /// @param leaptNanos the machine's time after the leap
+    void catchUp(long leaptNanos) {
+        while (!members.areHeardSince(leaptNanos) && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        }
+        releaseTimers();
+        node.checkLogs();
         for (int i = 0; i < world.loops().count(); i++) {
             Loop loop = world.loops().data(i);
             var caughtUp = new CompletableFuture<Void>();
@@ -134,8 +151,14 @@ final class NodeLife {
         }
     }
 
+    void releaseTimers() {
+        world.clock().releaseTimers();
+    }
+
     void stop() {
         try {
+            // A node that has failed cannot be trusted to stop in good order. Closing it reports the failure.
+            if (world.failure() != null) return;
             var stopped = new CompletableFuture<Void>();
             node.retire(() -> stopped.complete(null));
             outcome(stopped, "its stop");
@@ -154,7 +177,11 @@ final class NodeLife {
     }
 
     private <T> T outcome(CompletableFuture<T> future, String what) {
-        if (!isDone(future, PATIENCE)) throw late(what);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!isDone(future, LEAP_AGAIN)) {
+            checkWell(what);
+            if (System.nanoTime() - deadline > 0) throw late(what);
+        }
         if (!future.isCompletedExceptionally()) return future.resultNow();
         throw future.exceptionNow() instanceof RuntimeException why
                 ? why : new IllegalStateException(future.exceptionNow());
@@ -172,6 +199,14 @@ final class NodeLife {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for node " + id(), e);
         }
+    }
+
+    /// What a failed task was to do will never be done, so waiting for it ends at once.
+    private void checkWell(String what) {
+        Throwable why = world.failure();
+        if (why == null) return;
+        throw new IllegalStateException("node " + id() + " has failed while the test waited for " + what + ": " + why,
+                why);
     }
 
     private IllegalStateException late(String what) {

@@ -15,6 +15,7 @@ import moldau.broker.config.TransactionSettings;
 final class TestDefaults {
     private static final int REPLICAS_MAX = 3;
     private static final int MEMBER_HEARTBEAT_MS = 100;
+    private static final int CHECK_INTERVAL_MS = 1_000;
 
     private final Map<String, String> settings = new HashMap<>();
 
@@ -38,6 +39,9 @@ final class TestDefaults {
                 TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR,
                 ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS,
                 ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR);
+        // A short leap of the clock must not have to wait for the next of these checks.
+        put(CHECK_INTERVAL_MS, GroupCoordinatorSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS,
+                TransactionSettings.TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS);
         put(2 << 20, BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
         put(0, BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND);
     }

@@ -9,14 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.client.Consumer;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(MoldauExtension.class)
 class NodeClockTest {
@@ -34,6 +39,43 @@ class NodeClockTest {
             await(() -> admin.listOffsets(Map.of(ORDERS,
                     OffsetSpec.earliest())).partitionResult(ORDERS).get().offset() == 1);
             assertTrue(node.life().orElseThrow().shows(image -> image.topic("orders").partition(0).leaderEpoch() == 0));
+        }
+    }
+
+    @Test
+    void retentionIsAppliedAfterALeapThatIsShorterThanItsCheckInterval(Moldau node) throws Exception {
+        node.createTopic("orders", 1, Map.of("retention.ms", "10000"));
+        try (var producer = producer(node.bootstrapServers()); var admin = admin(node.bootstrapServers())) {
+            // The first check after the start is over, and the next one is five minutes away.
+            node.clock().advance(Duration.ofMinutes(1));
+            producer.send(new ProducerRecord<>("orders", 0, node.clock().now().toEpochMilli(), "k", "old")).get();
+            node.clock().advance(Duration.ofSeconds(20));
+            assertEquals(1, admin.listOffsets(Map.of(ORDERS, OffsetSpec.earliest())).partitionResult(ORDERS).get()
+                    .offset());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aLiveMemberStaysAndASilentOneLeaves(String protocol, Moldau node) throws Exception {
+        node.createTopic("orders", 2);
+        var settings = new HashMap<>(Map.of("bootstrap.servers", node.bootstrapServers(), "group.id", "g",
+                "group.protocol", protocol, "enable.auto.commit", "false"));
+        if (protocol.equals("classic")) settings.put("heartbeat.interval.ms", "100");
+        try (var live = Consumer.open(settings); var silent = Consumer.open(settings);
+                var admin = admin(node.bootstrapServers())) {
+            live.subscribe(List.of("orders"));
+            silent.subscribe(List.of("orders"));
+            await(() -> {
+                live.poll(Duration.ofMillis(5));
+                silent.poll(Duration.ofMillis(5));
+                return live.assignment().size() == 1 && silent.assignment().size() == 1;
+            });
+            silent.closeInGroup();
+            node.clock().advance(Duration.ofHours(1));
+            var members = admin.describeConsumerGroups(List.of("g")).all().get().get("g").members();
+            assertEquals(List.of(live.memberId()), members.stream().map(MemberDescription::consumerId).toList());
+            live.commitSync(Map.of(live.assignment().iterator().next(), 0L));
         }
     }
 

@@ -83,6 +83,7 @@ final class BrokerLoop {
     private final Components components = new Components();
     private final AssignedPartitions assigned;
     private final Local local;
+    private final LogUpkeep upkeep;
 
     /// Null without a remote tier.
     private final ShardTier tier;
@@ -125,7 +126,7 @@ final class BrokerLoop {
                 ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective()))
                 : null;
-        var upkeep = new LogUpkeep(
+        this.upkeep = new LogUpkeep(
                 shard, assigned, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));
@@ -271,6 +272,10 @@ final class BrokerLoop {
     }
 
     /// Closes connections and ends all components; the logs stay open.
+    LogUpkeep upkeep() {
+        return upkeep;
+    }
+
     void stop() {
         connections.stop();
         components.stop();

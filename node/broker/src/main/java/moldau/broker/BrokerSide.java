@@ -25,6 +25,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupSettings;
+import moldau.broker.config.WithoutEffect;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
 import moldau.broker.connection.ClientConnections;
@@ -187,6 +188,7 @@ final class BrokerSide {
                 Configs configs = loops.get(index).local().configs();
                 throttle(configs, delta.after());
                 if (index == 0) cordon(configs, delta.after());
+                if (index == 0) WithoutEffect.warnings(delta).forEach(each -> LOG.warn("{}", each));
             }
         };
     }
@@ -261,6 +263,11 @@ final class BrokerSide {
             }
         });
         for (BrokerLoop each : loops) each.loop().insist(each::start);
+    }
+
+    /// Has each loop apply retention and look for logs to compact now, whatever their intervals say.
+    void checkLogs() {
+        for (BrokerLoop each : loops) each.loop().insist(each.upkeep()::checkNow);
     }
 
     /// Takes a failed directory offline: its partitions answer KAFKA_STORAGE_ERROR from now on.

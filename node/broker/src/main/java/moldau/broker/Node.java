@@ -375,6 +375,11 @@ public final class Node {
         return listeners.open();
     }
 
+    /// Applies retention and looks for logs to compact now, as a test wants after it has moved the clock.
+    public void checkLogs() {
+        if (broker != null) broker.checkLogs();
+    }
+
     /// What this node knows of the cluster. On the controller's loop, or where nothing else runs.
     public ClusterImage image() {
         return feed.image();

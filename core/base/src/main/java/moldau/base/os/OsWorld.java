@@ -82,6 +82,10 @@ public class OsWorld implements World, AutoCloseable {
             return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }
 
+        public Options withDaemon(boolean isDaemon) {
+            return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
+        }
+
         public Options withBugs(Bugs bugs) {
             return new Options(name, loops, workers, mailboxTasksMax, memory, bugs, isDaemon);
         }

@@ -86,6 +86,13 @@ public final class LogUpkeep implements Component {
         every(pace.compaction(), Math.max(pace.compaction(), 1_000), compacting::look);
     }
 
+    /// Applies retention and looks for logs to compact without waiting for their intervals.
+    public void checkNow() {
+        if (stopped) return;
+        retention();
+        if (compacting != null) compacting.look();
+    }
+
     @Override
     public void stop() {
         stopped = true;
