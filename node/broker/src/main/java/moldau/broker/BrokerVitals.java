@@ -21,10 +21,11 @@ import moldau.broker.storage.DataDirectories;
 /// @param shared tell what belongs to no loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, List<Consumer<Readings>> shared) {
-    private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the directory failed");
-    private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount", "Directories that failed");
+    private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
+    private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
+            "Log directories that are offline after a failure");
     private static final Metric CORDONED = directory(
-            "CordonedLogDirectoryCount", "Directories that take no new replicas");
+            "CordonedLogDirectoryCount", "Cordoned log directories, which accept no new replicas");
 
     private static Metric directory(String name, String help) {
         return Metric.gauge("kafka.log", "LogManager", name, help);
@@ -86,7 +87,7 @@ record BrokerVitals(
     }
 
     private static <T> Asked<T> ask(BrokerLoop of, Supplier<T> question) {
-        return Asked.ask("loop " + of.loop().index(), of.loop(), question);
+        return Asked.ask("event loop " + of.loop().index(), of.loop(), question);
     }
 
     private void tellDirectories(Readings to) {
@@ -108,7 +109,7 @@ record BrokerVitals(
         }
         var turns = new ArrayList<Asked<Boolean>>();
         for (BrokerLoop each : loops) turns.add(ask(each, () -> true));
-        for (Asked<Boolean> each : turns) if (each.await() == null) found.add(each.whom() + " does not turn");
+        for (Asked<Boolean> each : turns) if (each.await() == null) found.add(each.whom() + " is not responding");
         return found;
     }
 

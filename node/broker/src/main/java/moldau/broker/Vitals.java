@@ -23,12 +23,12 @@ import moldau.state.cluster.ClusterImage;
 public final class Vitals {
     /// A loop that does not come to a question for so long is in trouble, and so are its clients.
     private static final long PATIENCE_MS = 5_000;
-    private static final String STUCK = "the loop of the metadata does not turn";
+    private static final String STUCK = "the metadata event loop is not responding";
     private static final Metric STATE = Metric.gauge("kafka.server", "KafkaServer", "BrokerState",
-            "1 starting, 2 catching up, 3 running, 6 about to stop, 7 stopping");
+            "Broker state: 1 starting, 2 recovering, 3 running, 6 pending controlled shutdown, 7 shutting down");
 
     private static final Metric CERTIFICATE_DAYS = Metric.gauge("moldau.server", "Certificates", "DaysLeft",
-            "Days until the certificate of a listener ends");
+            "Days until the listener's TLS certificate expires");
     private static final long DAY_SECONDS = 86_400;
 
     private final Loop loop;
@@ -97,7 +97,7 @@ public final class Vitals {
     }
 
     private <T> Asked<T> ask(Supplier<T> question) {
-        return Asked.ask("the loop of the metadata", loop, question);
+        return Asked.ask("the metadata event loop", loop, question);
     }
 
     /// Everything that is counted, as of now. What belongs to a loop that does not answer is left out.
@@ -153,12 +153,13 @@ public final class Vitals {
         if (broker != null) found.addAll(broker.ailments());
         found.addAll(plugins.ailments());
         centre.certificateSeconds().forEach((listener, seconds) -> {
-            if (seconds < 0) found.add("the certificate of the listener " + listener + " has ended");
+            if (seconds < 0) found.add("the TLS certificate of listener " + listener + " has expired");
         });
         Long silenceMs = silence.await();
         if (silenceMs == null) found.add(STUCK);
         else if (silenceMs > 0) {
-            found.add("no metadata was committed for " + silenceMs / 1_000 + " s: is a majority of controllers there?");
+            found.add("no metadata was committed for " + silenceMs / 1_000 + " s: check that a majority of the"
+                    + " controllers is running");
         }
         return found;
     }

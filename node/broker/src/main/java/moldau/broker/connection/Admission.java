@@ -24,10 +24,10 @@ public final class Admission {
     private static final long LOOK_AGAIN_NANOS = SECOND / 20;
 
     private static final Metric ACCEPTED = Metric.attribute(
-            "kafka.server", "socket-server-metrics", "connection-accept-rate", "Connections accepted in a second");
+            "kafka.server", "socket-server-metrics", "connection-accept-rate", "Connections accepted per second");
     private static final Metric PAUSED = Metric.attribute(
             "kafka.server", "socket-server-metrics", "connection-accept-throttle-time",
-            "Mean milliseconds for which max.connection.creation.rate let newcomers wait");
+            "Average milliseconds that new connections waited because of max.connection.creation.rate");
 
     private final Clock clock;
     private final int affordable;

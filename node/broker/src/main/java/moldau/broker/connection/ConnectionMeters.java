@@ -9,14 +9,15 @@ import moldau.base.metrics.Metric;
 /// read by anybody.
 final class ConnectionMeters {
     private static final Metric OPEN = Metric.attribute(
-            "kafka.server", "socket-server-metrics", "connection-count", "Connections that are open");
+            "kafka.server", "socket-server-metrics", "connection-count", "Open connections");
     private static final Metric CAME = Metric.total(
-            "kafka.server", "socket-server-metrics", "connection-creation-total", "Connections that were opened");
+            "kafka.server", "socket-server-metrics", "connection-creation-total", "Connections opened");
     private static final Metric WENT = Metric.total(
-            "kafka.server", "socket-server-metrics", "connection-close-total", "Connections that were closed");
+            "kafka.server", "socket-server-metrics", "connection-close-total", "Connections closed");
     private static final Metric HELD_BACK = queue(
-            "RequestQueueSize", "Clients whose next request waits for the answer to an earlier one");
-    private static final Metric LEAVING = queue("ResponseQueueSize", "Answers that are not all in the kernel yet");
+            "RequestQueueSize", "Connections whose next request waits for an earlier response or for the authorizer");
+    private static final Metric LEAVING = queue("ResponseQueueSize",
+            "Responses that are not yet completely written to the socket");
 
     private static final class OfListener {
         private long came;

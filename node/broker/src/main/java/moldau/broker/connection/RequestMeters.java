@@ -10,23 +10,23 @@ public final class RequestMeters {
     private static final String NETWORK = "kafka.network";
     private static final String REQUESTS = "RequestMetrics";
     private static final Metric COUNT = Metric.meter(
-            NETWORK, REQUESTS, "RequestsPerSec", "Requests by api and version");
+            NETWORK, REQUESTS, "RequestsPerSec", "Requests by API and version");
     private static final Metric ERRORS = Metric.meter(
-            NETWORK, REQUESTS, "ErrorsPerSec", "Error codes in answers by api; NONE where all went well");
+            NETWORK, REQUESTS, "ErrorsPerSec", "Error codes in responses by API; NONE counts successes");
     private static final Metric QUEUE = times(
-            "RequestQueueTimeMs", "Time from reading a request to its turn, behind those that came with it");
+            "RequestQueueTimeMs", "Time that a request waited between being read and being processed");
     private static final Metric LOCAL = times(
-            "LocalTimeMs", "Time in which a request was handled, or begun where it waits for others");
+            "LocalTimeMs", "Time spent processing a request on this node");
     private static final Metric REMOTE = times(
-            "RemoteTimeMs", "Time for which a request waited: for replicas, for records to come, for the controller");
+            "RemoteTimeMs", "Time that a request waited for replicas, new records or the controller");
     private static final Metric TURN = times(
-            "ResponseQueueTimeMs", "Time for which an answer waited for earlier ones to the same client");
+            "ResponseQueueTimeMs", "Time that a response waited for earlier responses to the same client");
     private static final Metric SENDING = times(
-            "ResponseSendTimeMs", "Time from an answer to its last byte in the kernel");
+            "ResponseSendTimeMs", "Time spent writing a response to the socket");
     private static final Metric TOTAL = times(
-            "TotalTimeMs", "Time from reading a request to the last byte of its answer");
+            "TotalTimeMs", "Time from reading a request to sending the last byte of its response");
     private static final Metric THROTTLE = times(
-            "ThrottleTimeMs", "Time for which a client with a quota was muted after an answer");
+            "ThrottleTimeMs", "Time for which a client was throttled by a quota");
     /// Behind all apis: fetches are told apart by who asks.
     private static final int BY_FOLLOWER = Byte.MAX_VALUE + 1;
 

@@ -11,10 +11,10 @@ import moldau.state.cluster.PartitionImage;
 public final class ElectionMeters {
     private static final String CONTROLLER = "kafka.controller";
     private static final Metric UNCLEAN = Metric.meter(CONTROLLER, "ControllerStats", "UncleanLeaderElectionsPerSec",
-            "Elections of leaders that may lack committed records");
+            "Unclean leader elections, in which the new leader may lack committed records");
     private static final Metric ELIGIBLE = Metric.meter(
             CONTROLLER, "ControllerStats", "ElectionFromEligibleLeaderReplicasPerSec",
-            "Elections of leaders that were out of sync and have all committed records");
+            "Elections of an eligible leader replica, which is outside the ISR but has all committed records");
 
     private final Counter unclean = new Counter();
     private final Counter eligible = new Counter();

@@ -22,7 +22,7 @@ public final class ClientFigures {
     /// Pushes that may be missed.
     private static final int SILENT_TIMES = 3;
     private static final Metric CLIENTS = Metric.attribute(
-            "kafka.server", "client-metrics", "instance-count", "Clients that tell of themselves");
+            "kafka.server", "client-metrics", "instance-count", "Clients that push telemetry (KIP-714)");
 
     private record Told(long untilNanos, List<Figure> figures) {}
 
@@ -45,7 +45,8 @@ public final class ClientFigures {
                 String tag = word(each.tags().get(i));
                 if (!tag.isEmpty() && known.add(tag)) tags.addAll(List.of(tag, each.tags().get(i + 1)));
             }
-            figures.add(new Figure(Metric.attribute("kafka_client", "", name, "Told by clients of themselves"),
+            figures.add(new Figure(Metric.attribute("kafka_client", "", name,
+                    "A metric that clients push as telemetry (KIP-714)"),
                     each.value(), tags.toArray(String[]::new)));
         }
         synchronized (clients) {

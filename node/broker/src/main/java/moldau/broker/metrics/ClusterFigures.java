@@ -9,16 +9,16 @@ import moldau.state.cluster.TopicImage;
 
 /// What a controller tells of its cluster, worked out of an image by whoever asks.
 public final class ClusterFigures {
-    private static final Metric ACTIVE_BROKERS = gauge("ActiveBrokerCount", "Brokers that serve");
+    private static final Metric ACTIVE_BROKERS = gauge("ActiveBrokerCount", "Active (unfenced) brokers");
     private static final Metric FENCED_BROKERS = gauge(
-            "FencedBrokerCount", "Brokers that are registered and do not serve");
+            "FencedBrokerCount", "Registered brokers that are fenced");
     private static final Metric LEAVING_BROKERS = gauge(
-            "ControlledShutdownBrokerCount", "Brokers that are about to stop");
-    private static final Metric TOPICS = gauge("GlobalTopicCount", "Topics of the cluster");
-    private static final Metric PARTITIONS = gauge("GlobalPartitionCount", "Partitions of the cluster");
-    private static final Metric OFFLINE = gauge("OfflinePartitionsCount", "Partitions that nobody leads");
+            "ControlledShutdownBrokerCount", "Brokers in controlled shutdown");
+    private static final Metric TOPICS = gauge("GlobalTopicCount", "Topics in the cluster");
+    private static final Metric PARTITIONS = gauge("GlobalPartitionCount", "Partitions in the cluster");
+    private static final Metric OFFLINE = gauge("OfflinePartitionsCount", "Partitions without a leader");
     private static final Metric UNBALANCED = gauge(
-            "PreferredReplicaImbalanceCount", "Partitions led by another broker than the one that should");
+            "PreferredReplicaImbalanceCount", "Partitions whose leader is not the preferred replica");
 
     private ClusterFigures() {}
 

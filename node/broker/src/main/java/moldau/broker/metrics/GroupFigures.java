@@ -15,11 +15,12 @@ public record GroupFigures(List<ListGroupsResponse.Group> groups, long streamsAs
     private static final List<String> PROTOCOLS = List.of("classic", "consumer", "share", STREAMS);
     private static final List<String> STATES = List.of("Empty", "NotReady", "Assigning", "Reconciling", "Stable");
 
-    private static final Metric GROUPS = Metric.attribute(SERVER, TYPE, "group-count", "Groups coordinated here");
+    private static final Metric GROUPS = Metric.attribute(SERVER, TYPE, "group-count",
+            "Groups that this broker coordinates");
     private static final Metric STREAMS_GROUPS = Metric.attribute(
-            SERVER, TYPE, "streams-group-count", "Streams groups coordinated here");
+            SERVER, TYPE, "streams-group-count", "Streams groups that this broker coordinates");
     private static final Metric REBALANCES = Metric.total(
-            SERVER, TYPE, "streams-group-rebalance-count", "Assignments of the tasks of streams groups");
+            SERVER, TYPE, "streams-group-rebalance-count", "Rebalances of streams groups");
 
     public void tell(Readings to) {
         for (String each : PROTOCOLS) to.value(GROUPS, 0, "protocol", each);

@@ -23,33 +23,39 @@ public record PartitionFigures(
     private static final String REPLICAS = "ReplicaManager";
 
     private static final Metric UNDER_REPLICATED = partition(
-            "UnderReplicated", "1 if replicas are not in sync; told by the leader");
+            "UnderReplicated", "1 if the partition is under-replicated; reported by the leader");
     private static final Metric UNDER_MIN_ISR = partition(
-            "UnderMinIsr", "1 if fewer replicas are in sync than min.insync.replicas");
+            "UnderMinIsr", "1 if the partition has fewer in-sync replicas than min.insync.replicas");
     private static final Metric AT_MIN_ISR = partition(
-            "AtMinIsr", "1 if as many replicas are in sync as min.insync.replicas");
+            "AtMinIsr", "1 if the partition has exactly min.insync.replicas in-sync replicas");
     private static final Metric REPLICAS_COUNT = partition(
-            "ReplicasCount", "Replicas there should be; told by the leader");
-    private static final Metric ISR_COUNT = partition("InSyncReplicasCount", "Replicas in sync; told by the leader");
+            "ReplicasCount", "Replicas assigned to the partition; reported by the leader");
+    private static final Metric ISR_COUNT = partition("InSyncReplicasCount",
+            "In-sync replicas of the partition; reported by the leader");
     private static final Metric STABLE_LAG = partition(
-            "LastStableOffsetLag", "Committed records that open transactions hide from readers");
-    private static final Metric END = log("LogEndOffset", "The offset the next record gets");
-    private static final Metric START = log("LogStartOffset", "The offset of the first record that is still there");
-    private static final Metric SEGMENTS = log("NumLogSegments", "Files of records");
-    private static final Metric BYTES = log("Size", "Bytes of records on the disk");
+            "LastStableOffsetLag",
+                    "Records between the last stable offset and the high watermark, held back by open transactions");
+    private static final Metric END = log("LogEndOffset", "The log end offset, which the next record will get");
+    private static final Metric START = log("LogStartOffset",
+            "The log start offset, which is the offset of the oldest record");
+    private static final Metric SEGMENTS = log("NumLogSegments", "Segments in the partition's log");
+    private static final Metric BYTES = log("Size", "Size of the partition's log on disk, in bytes");
 
-    private static final Metric LEADERS = replicas("LeaderCount", "Partitions led here");
-    private static final Metric PARTITIONS = replicas("PartitionCount", "Replicas here");
-    private static final Metric OFFLINE = replicas("OfflineReplicaCount", "Replicas in directories that failed");
+    private static final Metric LEADERS = replicas("LeaderCount", "Partitions that this broker leads");
+    private static final Metric PARTITIONS = replicas("PartitionCount", "Replicas on this broker");
+    private static final Metric OFFLINE = replicas("OfflineReplicaCount", "Replicas in offline log directories");
     private static final Metric ALL_UNDER_REPLICATED = replicas(
-            "UnderReplicatedPartitions", "Partitions led here of which replicas are not in sync");
+            "UnderReplicatedPartitions", "Under-replicated partitions that this broker leads");
     private static final Metric ALL_UNDER_MIN_ISR = replicas(
-            "UnderMinIsrPartitionCount", "Partitions led here with fewer replicas in sync than min.insync.replicas");
+            "UnderMinIsrPartitionCount",
+                    "Partitions that this broker leads with fewer in-sync replicas than min.insync.replicas");
     private static final Metric ALL_AT_MIN_ISR = replicas(
-            "AtMinIsrPartitionCount", "Partitions led here with as many replicas in sync as min.insync.replicas");
+            "AtMinIsrPartitionCount",
+                    "Partitions that this broker leads with exactly min.insync.replicas in-sync replicas");
     private static final Metric REASSIGNING = replicas(
-            "ReassigningPartitions", "Partitions led here that are being moved to other brokers");
-    private static final Metric PRODUCERS = replicas("ProducerIdCount", "Producers whose sequence numbers are kept");
+            "ReassigningPartitions", "Partitions that this broker leads and that are being reassigned");
+    private static final Metric PRODUCERS = replicas("ProducerIdCount",
+            "Producer ids for which this broker keeps sequence numbers");
 
     /// @param stableLag committed records behind the last stable offset
     public record LogFigures(

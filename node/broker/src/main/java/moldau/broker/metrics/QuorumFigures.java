@@ -12,19 +12,19 @@ public record QuorumFigures(
         int leader, int epoch, String state, int voters, long highWatermark, long end, long appliedEnd) {
     private static final String SERVER = "kafka.server";
     private static final String CONTROLLER = "KafkaController";
-    private static final Metric LEADER = raft("current-leader", "The node that leads the quorum; -1 if none is known");
-    private static final Metric EPOCH = raft("current-epoch", "The epoch of the quorum");
-    private static final Metric STATE = raft("current-state", "What this node is to the quorum");
-    private static final Metric VOTERS = raft("number-of-voters", "Controllers that vote");
-    private static final Metric COMMITTED = raft("high-watermark", "The end of the metadata that is committed");
-    private static final Metric END = raft("log-end-offset", "The end of the metadata log here");
+    private static final Metric LEADER = raft("current-leader", "Node id of the quorum leader; -1 if it is unknown");
+    private static final Metric EPOCH = raft("current-epoch", "Current epoch of the quorum");
+    private static final Metric STATE = raft("current-state", "This node's role in the quorum");
+    private static final Metric VOTERS = raft("number-of-voters", "Voters in the quorum");
+    private static final Metric COMMITTED = raft("high-watermark", "High watermark of the metadata log");
+    private static final Metric END = raft("log-end-offset", "End offset of this node's metadata log");
     private static final Metric BROKER_APPLIED = Metric.attribute(
             SERVER, "broker-metadata-metrics", "last-applied-record-offset",
-            "The last record of metadata this broker acts on");
+            "Offset of the last metadata record that this broker applied");
     private static final Metric APPLIED = controller(
-            "LastAppliedRecordOffset", "The last record of metadata this node acts on");
+            "LastAppliedRecordOffset", "Offset of the last metadata record that this node applied");
     private static final Metric LAST_COMMITTED = controller(
-            "LastCommittedRecordOffset", "The last record of metadata that is committed");
+            "LastCommittedRecordOffset", "Offset of the last committed metadata record");
     private static final Metric ACTIVE = controller("ActiveControllerCount", "1 if this node is the active controller");
 
     private static Metric raft(String name, String help) {

@@ -8,11 +8,11 @@ import moldau.base.metrics.Readings;
 /// what is copied between log directories.
 public record Throttles(Throttle leading, Throttle following, Throttle moving) {
     private static final Metric LEADING = rate("LeaderReplication", "sent to followers");
-    private static final Metric FOLLOWING = rate("FollowerReplication", "copied from leaders");
-    private static final Metric MOVING = rate("AlterLogDirsReplication", "copied between directories");
+    private static final Metric FOLLOWING = rate("FollowerReplication", "fetched from leaders");
+    private static final Metric MOVING = rate("AlterLogDirsReplication", "moved between log directories");
 
     private static Metric rate(String type, String what) {
-        return Metric.attribute("kafka.server", type, "byte-rate", "Bytes in a second under a throttle, " + what);
+        return Metric.attribute("kafka.server", type, "byte-rate", "Throttled bytes per second " + what);
     }
 
     /// @param samples `replication.quota.window.num`

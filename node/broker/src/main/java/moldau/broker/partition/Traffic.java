@@ -17,36 +17,37 @@ public final class Traffic {
     private static final String TOPICS = "BrokerTopicMetrics";
     private static final String REPLICAS = "ReplicaManager";
     private static final Metric ISR_SHRINKS = Metric.meter(
-            SERVER, REPLICAS, "IsrShrinksPerSec", "Replicas that fell behind and are not in sync any more");
+            SERVER, REPLICAS, "IsrShrinksPerSec", "Times that a replica fell behind and left the ISR");
     private static final Metric ISR_EXPANDS = Metric.meter(
-            SERVER, REPLICAS, "IsrExpandsPerSec", "Replicas that have caught up and are in sync again");
+            SERVER, REPLICAS, "IsrExpandsPerSec", "Times that a replica caught up and joined the ISR");
     private static final Metric FLUSHES = new Metric("kafka.log", "LogFlushStats", "LogFlushRateAndTimeMs",
-            Metric.Kind.TIMER, "Syncs of logs to the disk and the time they took");
+            Metric.Kind.TIMER, "Log flushes to disk (fsync) and their duration");
 
     private static final Metric SESSIONS = Metric.gauge(
             SERVER, "FetchSessionCache", "NumIncrementalFetchSessions",
-            "Readers whose partitions are remembered between their requests");
+            "Fetch sessions in the cache");
     private static final Metric SESSIONS_LOST = Metric.meter(
             SERVER, "FetchSessionCache", "IncrementalFetchSessionEvictionsPerSec",
-            "Such readers that had to make room for others");
+            "Fetch sessions evicted from the cache");
     private static final Metric ACKNOWLEDGEMENTS = Metric.meter(
             SERVER, "ShareGroupMetrics", "RecordAcknowledgementsPerSec",
-            "Records that members of share groups have acknowledged");
+            "Records acknowledged by members of share groups");
 
     /// One figure of a topic.
     private enum Figure {
-        BYTES_IN("BytesInPerSec", "Bytes of records written by clients", it -> it.bytesIn),
-        RECORDS_IN("MessagesInPerSec", "Records written by clients", it -> it.recordsIn),
-        BYTES_OUT("BytesOutPerSec", "Bytes of records read by clients", it -> it.bytesOut),
-        WRITES("TotalProduceRequestsPerSec", "Batches that clients sent to partitions", it -> it.writes),
-        READS("TotalFetchRequestsPerSec", "Looks into partitions for who reads", it -> it.reads),
-        FAILED_WRITES("FailedProduceRequestsPerSec", "Batches that were refused, but for want of leadership",
+        BYTES_IN("BytesInPerSec", "Bytes produced by clients", it -> it.bytesIn),
+        RECORDS_IN("MessagesInPerSec", "Records produced by clients", it -> it.recordsIn),
+        BYTES_OUT("BytesOutPerSec", "Bytes fetched by consumers", it -> it.bytesOut),
+        WRITES("TotalProduceRequestsPerSec", "Produce requests, counted once for each partition", it -> it.writes),
+        READS("TotalFetchRequestsPerSec", "Fetch requests, counted once for each partition", it -> it.reads),
+        FAILED_WRITES("FailedProduceRequestsPerSec", "Rejected batches, not counting 'not leader' errors",
                 it -> it.failedWrites),
-        FAILED_READS("FailedFetchRequestsPerSec", "Looks into partitions that ended with an error",
+        FAILED_READS("FailedFetchRequestsPerSec", "Failed fetch requests, counted once for each partition",
                 it -> it.failedReads),
-        BYTES_REJECTED("BytesRejectedPerSec", "Bytes of batches that were too large", it -> it.bytesRejected),
-        REPLICATION_IN("ReplicationBytesInPerSec", "Bytes copied from other brokers", it -> it.replicationIn),
-        REPLICATION_OUT("ReplicationBytesOutPerSec", "Bytes copied by other brokers", it -> it.replicationOut);
+        BYTES_REJECTED("BytesRejectedPerSec",
+                "Bytes in batches that were rejected as too large", it -> it.bytesRejected),
+        REPLICATION_IN("ReplicationBytesInPerSec", "Bytes replicated from other brokers", it -> it.replicationIn),
+        REPLICATION_OUT("ReplicationBytesOutPerSec", "Bytes replicated to other brokers", it -> it.replicationOut);
 
         private final Metric metric;
         private final Function<OfTopic, Counter> counter;

@@ -9,14 +9,15 @@ import moldau.base.metrics.Readings;
 public final class Waits {
     private static final String SERVER = "kafka.server";
     private static final Metric WAITING = Metric.gauge(SERVER, "DelayedOperationPurgatory", "NumDelayedOperations",
-            "Requests that wait: writes for replicas, reads for records");
+            "Delayed requests: produce requests waiting for replicas, and fetch requests waiting for records");
     private static final Metric PLACES = Metric.gauge(SERVER, "DelayedOperationPurgatory", "PurgatorySize",
-            "Requests that wait: writes for replicas, reads for records");
+            "Delayed requests: produce requests waiting for replicas, and fetch requests waiting for records");
     private static final Metric WRITES_EXPIRED = Metric.meter(
-            SERVER, "DelayedProduceMetrics", "ExpiresPerSec", "Writes that replicas did not take in time");
+            SERVER, "DelayedProduceMetrics", "ExpiresPerSec",
+                    "Produce requests that timed out while waiting for replicas");
     private static final Metric READS_EXPIRED = Metric.meter(
             SERVER, "DelayedFetchMetrics", "ExpiresPerSec",
-            "Reads that got less than they asked for when their time was up");
+            "Fetch requests whose wait ended before the requested minimum of bytes arrived");
 
     private final Counter writesBegun = new Counter();
     private final Counter writesEnded = new Counter();

@@ -30,9 +30,11 @@ import moldau.wire.message.CreateTopicsRequest;
 /// request pays with the read of one field.
 public final class ClientQuotas implements Bill.Source {
     private static final Metric TOKENS = Metric.attribute(
-            "kafka.server", "ControllerMutation", "tokens", "Partitions that may be made or deleted now");
+            "kafka.server", "ControllerMutation", "tokens",
+                    "Partitions that the client may still create or delete before it is throttled");
     private static final Metric EXEMPT = Metric.attribute(
-            "kafka.server", "Request", "exempt-request-time", "Percent of one loop's time that other nodes used");
+            "kafka.server", "Request", "exempt-request-time",
+                    "Request time that is exempt from quotas, in percent of one event loop");
     /// From this version on only brokers send AddPartitionsToTxn (KIP-890).
     private static final int VERIFICATIONS = 4;
 

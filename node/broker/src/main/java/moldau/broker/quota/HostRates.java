@@ -14,7 +14,7 @@ import moldau.base.metrics.RecentSum;
 public final class HostRates {
     private static final Metric HELD = Metric.attribute(
             "kafka.server", "socket-server-metrics", "ip-connection-accept-throttle-time",
-            "Mean milliseconds for which connections over the rate of their address were held, and then closed");
+            "Average milliseconds that connections over their IP address's rate quota were held before being closed");
     private static final long SECOND = 1_000_000_000L;
 
     private final ClientQuotas quotas;

@@ -28,7 +28,8 @@ import moldau.state.cluster.TopicImage;
 public final class ShardTier implements Component {
     private static final long TICK_MS = 100;
     private static final Metric QUEUE = Metric.gauge("org.apache.kafka.storage.internals.log",
-            "RemoteStorageThreadPool", "RemoteLogReaderTaskQueueSize", "Reads from the tier that wait for a thread");
+            "RemoteStorageThreadPool", "RemoteLogReaderTaskQueueSize",
+                    "Reads from remote storage that are waiting for a thread");
 
     final Shard shard;
     final BrokerTier tier;

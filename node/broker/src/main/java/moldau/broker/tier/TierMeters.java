@@ -12,28 +12,33 @@ import moldau.log.LogTier;
 
 /// What one loop counts of the tier, for each topic and for all, under Apache Kafka's names. On that loop.
 final class TierMeters {
-    static final Metric COPIES = meter("RemoteCopyRequestsPerSec", "Segments whose copy to the tier was tried");
-    static final Metric COPY_ERRORS = meter("RemoteCopyErrorsPerSec", "Copies to the tier that failed");
-    static final Metric COPIED_BYTES = meter("RemoteCopyBytesPerSec", "Bytes of segments copied to the tier");
-    static final Metric FETCHES = meter("RemoteFetchRequestsPerSec", "Reads from the tier");
-    static final Metric FETCH_ERRORS = meter("RemoteFetchErrorsPerSec", "Reads from the tier that failed");
-    static final Metric FETCHED_BYTES = meter("RemoteFetchBytesPerSec", "Bytes of batches read from the tier");
-    static final Metric DELETIONS = meter("RemoteDeleteRequestsPerSec", "Remote segments whose deletion was tried");
-    static final Metric DELETE_ERRORS = meter("RemoteDeleteErrorsPerSec", "Deletions from the tier that failed");
-    static final Metric BEGINNINGS = meter("BuildRemoteLogAuxStateRequestsPerSec", "Replicas begun from the tier");
+    static final Metric COPIES = meter("RemoteCopyRequestsPerSec", "Attempts to upload a segment to remote storage");
+    static final Metric COPY_ERRORS = meter("RemoteCopyErrorsPerSec", "Failed uploads to remote storage");
+    static final Metric COPIED_BYTES = meter("RemoteCopyBytesPerSec", "Bytes uploaded to remote storage");
+    static final Metric FETCHES = meter("RemoteFetchRequestsPerSec", "Reads from remote storage");
+    static final Metric FETCH_ERRORS = meter("RemoteFetchErrorsPerSec", "Failed reads from remote storage");
+    static final Metric FETCHED_BYTES = meter("RemoteFetchBytesPerSec", "Bytes read from remote storage");
+    static final Metric DELETIONS = meter("RemoteDeleteRequestsPerSec",
+            "Attempts to delete a segment from remote storage");
+    static final Metric DELETE_ERRORS = meter("RemoteDeleteErrorsPerSec", "Failed deletions from remote storage");
+    static final Metric BEGINNINGS = meter("BuildRemoteLogAuxStateRequestsPerSec",
+            "Attempts to build a new replica's state from remote storage");
     static final Metric BEGINNING_ERRORS =
-            meter("BuildRemoteLogAuxStateErrorsPerSec", "Replicas that could not be begun from the tier");
+            meter("BuildRemoteLogAuxStateErrorsPerSec",
+                    "Failed attempts to build a new replica's state from remote storage");
 
     private static final List<Metric> METERS = List.of(COPIES, COPY_ERRORS, COPIED_BYTES, FETCHES, FETCH_ERRORS,
             FETCHED_BYTES, DELETIONS, DELETE_ERRORS, BEGINNINGS, BEGINNING_ERRORS);
-    private static final Metric BYTES = gauge("RemoteLogSizeBytes", "Bytes in the tier; told by leaders");
-    private static final Metric SEGMENTS = gauge("RemoteLogMetadataCount", "Segments that the tier's catalog knows");
-    private static final Metric COPY_LAG = gauge("RemoteCopyLagBytes", "Bytes of closed segments not yet in the tier");
+    private static final Metric BYTES = gauge("RemoteLogSizeBytes", "Bytes in remote storage; reported by the leader");
+    private static final Metric SEGMENTS = gauge("RemoteLogMetadataCount", "Segments in the remote log metadata");
+    private static final Metric COPY_LAG = gauge("RemoteCopyLagBytes",
+            "Bytes in closed segments that are not yet uploaded to remote storage");
     private static final Metric COPY_LAG_SEGMENTS = gauge("RemoteCopyLagSegments",
-            "Closed segments not yet in the tier");
-    private static final Metric DELETE_LAG = gauge("RemoteDeleteLagBytes", "Bytes that wait to go from the tier");
+            "Closed segments that are not yet uploaded to remote storage");
+    private static final Metric DELETE_LAG = gauge("RemoteDeleteLagBytes",
+            "Bytes waiting to be deleted from remote storage");
     private static final Metric DELETE_LAG_SEGMENTS =
-            gauge("RemoteDeleteLagSegments", "Segments that wait to go from the tier");
+            gauge("RemoteDeleteLagSegments", "Segments waiting to be deleted from remote storage");
 
     private final long[] ofAll = new long[METERS.size()];
     private final Map<String, long[]> ofTopics = new HashMap<>();
