@@ -32,8 +32,8 @@ async function read () {
 const home = await open('home', 'The broker is up')
 await open('topics', topic)
 const records = await open(`messages?topic=${topic}&live=1`, 'onerror')
-await open(`groups?group=${group}`, 'Behind, by time')
-const cluster = await open('cluster', 'every copy is complete')
+await open(`groups?group=${group}`, 'Consumer lag in time')
+const cluster = await open('cluster', 'All replicas are in sync')
 const history = await open('history?range=15m', 'Busiest topics')
 
 await happen('fill')
@@ -50,7 +50,7 @@ await home.locator('#health').getByText('the disk of node 1 is full').waitFor()
 await home.locator('#look').getByText(/^0 B of 25 MB are free/).waitFor()
 await cluster.getByText('100 %').waitFor()
 const answer = await records.waitForFunction(() => globalThis.said[0])
-assert.match(await answer.jsonValue(), /^The record is given up.*the disk is full/)
+assert.match(await answer.jsonValue(), /^Sending the record failed.*the disk is full/)
 await read()
 
 await happen('empty')
@@ -60,7 +60,7 @@ assert.equal(await records.locator('#rows').getByText('xxxxxxxx').count(), 0, 'w
 for (const end of ['kill', 'stop']) {
   await happen(end)
   for (const page of pages) {
-    await page.getByText(/No connection. The node does not answer.*What you see is from/).waitFor()
+    await page.getByText(/No connection. The node is not responding.*What you see is from/).waitFor()
     assert.equal(await page.locator('.live:visible').count(), 0, `${page.url()} is live without a node`)
     assert.equal(await page.locator('body.lost').count(), 1, `${page.url()} is not dimmed`)
   }
@@ -73,9 +73,9 @@ for (const end of ['kill', 'stop']) {
 
 /** The node that was killed knows when its disk was full, and nothing of the time before its first start. */
 async function remembers () {
-  const chart = history.getByRole('group', { name: /^Free on the fullest disk/ })
+  const chart = history.getByRole('group', { name: /^Free space on the fullest disk/ })
   const tip = chart.locator('.tip')
-  await history.getByRole('img', { name: /^Free on the fullest disk: \d/ }).waitFor()
+  await history.getByRole('img', { name: /^Free space on the fullest disk: \d/ }).waitFor()
   await chart.press('Home')
   assert.match(await tip.innerText(), /Not measured/)
   await chart.press('End')

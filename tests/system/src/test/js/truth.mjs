@@ -93,7 +93,7 @@ await history.reload()
 await history.getByText('No connection').waitFor()
 for (const key of ['End', 'Enter', 'Control+k']) await history.locator('.chart').first().press(key)
 await history.keyboard.type(topic)
-await history.getByText('has not told all').waitFor()
+await history.getByText('some lists could not be loaded').waitFor()
 
 await browser.close()
 assert.deepEqual(errors, [])

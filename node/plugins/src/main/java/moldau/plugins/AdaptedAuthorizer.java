@@ -94,7 +94,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
             else may.completeExceptionally(SettingsRefused.because(plugin.refusal("start", thrown)));
         });
         CompletableFuture.delayedExecutor(WAIT_MS, TimeUnit.MILLISECONDS).execute(() -> {
-            if (!may.isDone()) LOG.warn("The listener {} serves nobody until {} has started", listener, plugin);
+            if (!may.isDone()) LOG.warn("Listener {} accepts no connections until {} has started", listener, plugin);
         });
     }
 

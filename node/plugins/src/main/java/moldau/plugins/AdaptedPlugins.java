@@ -188,7 +188,7 @@ final class AdaptedPlugins implements NodePlugins {
         metrics.stop();
         var closed = CompletableFuture.allOf(closings.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new));
         if (!closed.thenApply(_ -> true).completeOnTimeout(false, CLOSE_MS_MAX, TimeUnit.MILLISECONDS).join()) {
-            LOG.warn("Plug-ins were not closed within {} ms: {}", CLOSE_MS_MAX, ailments());
+            LOG.warn("Plug-ins did not close within {} ms: {}", CLOSE_MS_MAX, ailments());
         }
         all.forEach(Plugin::stop);
         watch.shutdownNow();

@@ -20,7 +20,7 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 record AdaptedPolicies(Configured<CreateTopicPolicy> ofTopics, Configured<AlterConfigPolicy> ofConfigs)
         implements ChangePolicy {
     private static final Problem FAILED = new Problem(
-            Errors.UNKNOWN_SERVER_ERROR, "The policy failed or did not answer: the log of the controller says more.");
+            Errors.UNKNOWN_SERVER_ERROR, "The policy failed or timed out. See the controller's log for details.");
 
     @Override
     public boolean judges(Vetting.Change change) {

@@ -32,7 +32,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
         this.plugin = plugin;
         this.listener = listener;
         this.settings = settings;
-        plugin.begin("making one", () -> with(_ -> null));
+        plugin.begin("its constructor", () -> with(_ -> null));
     }
 
     /// The plug-in's own object goes along, for its authorizer may want more of it than a name.
@@ -67,7 +67,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
     public Principal make(Arrival arrival) {
         return plugin.now("build", () -> {
             KafkaPrincipal built = with(builder -> builder.build(context(arrival)));
-            Objects.requireNonNull(built, "it built no principal");
+            Objects.requireNonNull(built, "the builder returned no principal");
             // Who came by a token must not get further ones.
             if (arrival.user() != null && arrival.user().byToken()) built.tokenAuthenticated(true);
             return ours(built);
@@ -88,7 +88,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
     public Principal read(byte[] bytes) {
         Principal read = bytes == null || bytes.length == 0 ? null
                 : plugin.now("deserialize", () -> ours(with(builder -> builder.deserialize(bytes))), null);
-        if (read == null) throw new Malformed("no principal of " + plugin);
+        if (read == null) throw new Malformed(plugin + " could not deserialize the principal");
         return read;
     }
 }

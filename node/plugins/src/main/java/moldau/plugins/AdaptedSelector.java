@@ -33,7 +33,7 @@ record AdaptedSelector(Configured<ReplicaSelector> selector) implements ReplicaC
             int id = selector.instance().select(new TopicPartition(topic, partition), client, replicas)
                     .map(chosen -> chosen.endpoint().id()).orElse(leader);
             if (views.stream().anyMatch(each -> each.endpoint().id() == id)) return id;
-            throw new IllegalStateException("it chose broker " + id + ", which was not offered");
+            throw new IllegalStateException("it chose broker " + id + ", which is not one of the candidates");
         }, leader);
     }
 }

@@ -26,12 +26,12 @@ record FinishedLogin(String mechanism, String user) implements SaslServer {
 
     @Override
     public byte[] evaluateResponse(byte[] response) {
-        throw new IllegalStateException("The log-in is over.");
+        throw new IllegalStateException("Authentication is already complete.");
     }
 
     @Override
     public byte[] unwrap(byte[] incoming, int offset, int length) {
-        throw new IllegalStateException("SASL protects nothing here: TLS does.");
+        throw new IllegalStateException("SASL integrity and privacy are not supported. Use TLS.");
     }
 
     @Override

@@ -30,7 +30,7 @@ final class OwnMetrics implements PluginMetrics {
     public MetricName metricName(String name, String description, LinkedHashMap<String, String> own) {
         Map<String, String> tags = plugin.tags();
         if (!Collections.disjoint(tags.keySet(), own.keySet())) {
-            throw new IllegalArgumentException("The tags " + tags.keySet() + " are the node's.");
+            throw new IllegalArgumentException("The tags " + tags.keySet() + " are reserved for the node.");
         }
         tags.putAll(own);
         return registry.metricName(name, GROUP, description, tags);
@@ -60,10 +60,11 @@ final class OwnMetrics implements PluginMetrics {
         var own = plugin.tags().entrySet();
         registry.metrics().forEach((name, metric) -> {
             if (!name.group().equals(GROUP) || !name.tags().entrySet().containsAll(own)) return;
-            if (!(plugin.now("a metric of its own", metric::metricValue, null) instanceof Number value)) return;
+            if (!(plugin.now("one of its metrics", metric::metricValue, null) instanceof Number value)) return;
             var tags = new ArrayList<String>();
             name.tags().forEach((tag, text) -> tags.addAll(List.of(tag, Objects.toString(text, ""))));
-            to.value(Metric.attribute("kafka.server", GROUP, name.name(), "Counted by a plug-in"), value.doubleValue(),
+            to.value(Metric.attribute("kafka.server", GROUP, name.name(),
+                    "A metric that a plug-in reports"), value.doubleValue(),
                     tags.toArray(String[]::new));
         });
     }

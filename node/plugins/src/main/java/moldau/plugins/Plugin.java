@@ -42,9 +42,9 @@ final class Plugin<T> {
     /// More than the topics of one request.
     private static final int WAITING_MAX = 20_000;
     private static final String METADATA_AUTHORIZER = "org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer";
-    private static final Metric CALLS = total("calls-total", "Calls of a plug-in");
-    private static final Metric FAILURES = total("failures-total", "Calls of a plug-in that threw");
-    private static final Metric TIME = total("time-ms-total", "Milliseconds in the calls of a plug-in");
+    private static final Metric CALLS = total("calls-total", "Calls to the plug-in");
+    private static final Metric FAILURES = total("failures-total", "Calls to the plug-in that threw an exception");
+    private static final Metric TIME = total("time-ms-total", "Milliseconds spent in calls to the plug-in");
 
     private final String setting;
     private final Class<? extends T> type;
@@ -89,11 +89,12 @@ final class Plugin<T> {
             throw SettingsRefused.because(subject + "it cannot be loaded: " + words(broken));
         }
         if (!wanted.isAssignableFrom(found)) {
-            throw SettingsRefused.because(subject + "that does not implement " + wanted.getName() + ".");
+            throw SettingsRefused.because(subject + "that class does not implement " + wanted.getName() + ".");
         }
         if (isA(found, METADATA_AUTHORIZER)) {
-            throw SettingsRefused.because(subject + "that keeps its rules through the insides of Apache's controller,"
-                    + " which Moldau does not have. An authorizer that is a plug-in keeps its rules itself.");
+            throw SettingsRefused.because(
+                    subject + "that class stores its ACLs through internal classes of Apache Kafka's controller, which"
+                    + " Moldau does not have. An authorizer plug-in must store its ACLs itself.");
         }
         return new Plugin<>(setting, found.asSubclass(wanted));
     }
@@ -197,7 +198,7 @@ final class Plugin<T> {
         calls.increment();
         nanos.add(took);
         if (took > SLOW_NANOS && (call.isTold.get() || isDue(slownessToldNanos))) {
-            LOG.warn("{} held the thread {} for {} ms in {}", this, thread.getName(), took / MILLISECOND, call.what);
+            LOG.warn("{} blocked the thread {} for {} ms in {}", this, thread.getName(), took / MILLISECOND, call.what);
         }
     }
 
@@ -211,7 +212,7 @@ final class Plugin<T> {
     void look() {
         underWay.forEach((thread, call) -> {
             if (!call.isStuck() || call.isTold.getAndSet(true)) return;
-            var where = new Throwable("where it is");
+            var where = new Throwable("stack of the blocked thread");
             where.setStackTrace(thread.getStackTrace());
             LOG.warn("{}", stuck(thread, call), where);
         });
@@ -224,7 +225,7 @@ final class Plugin<T> {
 
     private String stuck(Thread thread, Call call) {
         return this + " has not returned from " + call.what + " for "
-                + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - call.sinceNanos) + " s, and holds the thread "
+                + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - call.sinceNanos) + " s, and blocks the thread "
                 + thread.getName();
     }
 
@@ -259,9 +260,9 @@ final class Plugin<T> {
             case ExceptionInInitializerError it when it.getCause() != null -> words(it.getCause());
             case CompletionException it when it.getCause() != null -> words(it.getCause());
             case NoClassDefFoundError it when it.getCause() instanceof ClassNotFoundException missing ->
-                    "it needs the class " + missing.getMessage()
-                            + ", which is neither in its own jars nor among Kafka's"
-                            + " public ones. Put the plug-in into a folder of its own, with the jar that has it.";
+                    "it needs the class " + missing.getMessage() + ", which is neither in its own jars nor in Kafka's"
+                    + " public API. Put the plug-in into a directory of its own, together with the jar that contains"
+                    + " the class.";
             case NoSuchMethodException _, IllegalAccessException _, InstantiationException _ ->
                     "it has to be a public class with a public constructor without parameters.";
             default -> thrown.toString();

@@ -39,9 +39,10 @@ import org.apache.kafka.server.authorizer.Authorizer;
 /// be kept far away.
 record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<AuthorizableRequestContext> context) {
     private static final Problem FAILED = new Problem(
-            Errors.UNKNOWN_SERVER_ERROR, "The authorizer failed or did not answer: the log of the node says more.");
+            Errors.UNKNOWN_SERVER_ERROR, "The authorizer failed or timed out. See the node's log for details.");
     private static final Problem UNCLEAR = new Problem(
-            Errors.INVALID_REQUEST, "It has a type, an operation or a permission that is unknown or out of place.");
+            Errors.INVALID_REQUEST,
+                    "The ACL has an invalid resource type, pattern type, operation or permission type.");
 
     CompletableFuture<Response> describe(DescribeAclsRequest request) {
         var filter = filter(new DeleteAclsRequest.Filter(request.resourceTypeFilter(), request.resourceNameFilter(),
@@ -121,7 +122,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
     /// @param thrown by a stage of the plug-in's, and so wrapped
     private Problem problem(Throwable thrown) {
         if (thrown.getCause() instanceof ApiException said) return ApacheErrors.problem(said);
-        plugin.failed("changing a rule", thrown);
+        plugin.failed("changing an ACL", thrown);
         return FAILED;
     }
 

@@ -85,7 +85,7 @@ final class ReportedMetrics {
             try {
                 show(flat(readings.get()));
             } catch (RuntimeException e) {
-                LOG.warn("The metrics could not be read for reporters", e);
+                LOG.warn("Could not read the metrics for the metrics reporters", e);
             }
         }, FIRST_MS, EVERY_MS, TimeUnit.MILLISECONDS);
     }

@@ -412,14 +412,14 @@ class PluginsTest {
     void whatCannotBeHadStopsTheStartInPlainWords() throws IOException {
         String policy = "create.topic.policy.class.name";
         assertNoStart(policy + " names acme.Nowhere, but no plug-in in " + folder
-                + " has this class. There are: heir, house.jar, teams.", policy, "acme.Nowhere");
+                + " has this class. The plug-ins are: heir, house.jar, teams.", policy, "acme.Nowhere");
         assertNoStart("no plug-in in", policy, "java.lang.String");
         assertNoStart("does not implement org.apache.kafka.server.policy.CreateTopicPolicy", policy,
                 "acme.house.House$Configs");
         assertNoStart("configure failed: java.lang.NumberFormatException", policy, "acme.house.House$Topics");
         assertNoStart("it needs the class acme.teams.Teams", policy, "acme.house.House$Needy");
         assertNoStart("no plug-in in", "listener.name.plaintext.principal.builder.class", "acme.Nowhere");
-        assertNoStart("which is no folder", "moldau.plugins", dir.resolve("nowhere").toString());
+        assertNoStart("which is not a directory", "moldau.plugins", dir.resolve("nowhere").toString());
         assertNoStart("loads none unless moldau.plugins", "moldau.plugins", "", "authorizer.class.name",
                 "acme.teams.Teams$Rules");
 

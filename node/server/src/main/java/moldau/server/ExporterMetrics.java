@@ -13,19 +13,21 @@ import moldau.state.cluster.TopicImage;
 /// Topics and brokers under the names of kafka_exporter. Its boards add up what they find, so each series is told by
 /// one node only: a partition by its leader, and all else by the [Speaker].
 final class ExporterMetrics {
-    private static final Metric BROKERS = Metric.attribute("kafka", "", "brokers", "Brokers that serve");
-    private static final Metric BROKER = Metric.attribute("kafka", "broker", "info", "1 for a broker that serves");
-    private static final Metric PARTITIONS = topic("partitions", "Partitions of the topic");
-    private static final Metric END = topic("partition_current_offset", "The offset up to which records can be read");
+    private static final Metric BROKERS = Metric.attribute("kafka", "", "brokers", "Active brokers in the cluster");
+    private static final Metric BROKER = Metric.attribute("kafka", "broker", "info", "1 for each active broker");
+    private static final Metric PARTITIONS = topic("partitions", "Partitions in the topic");
+    private static final Metric END = topic("partition_current_offset",
+            "The partition's high watermark, up to which consumers can read");
     private static final Metric START = topic(
-            "partition_oldest_offset", "The offset of the first record that is still there");
-    private static final Metric LEADER = topic("partition_leader", "The broker that leads; -1 if none does");
+            "partition_oldest_offset", "The partition's log start offset");
+    private static final Metric LEADER = topic("partition_leader",
+            "Broker id of the partition's leader; -1 if it has no leader");
     private static final Metric PREFERRED = topic(
-            "partition_leader_is_preferred", "1 if the broker leads that should");
-    private static final Metric REPLICAS = topic("partition_replicas", "Replicas there should be");
-    private static final Metric IN_SYNC = topic("partition_in_sync_replica", "Replicas in sync");
+            "partition_leader_is_preferred", "1 if the partition's leader is the preferred replica");
+    private static final Metric REPLICAS = topic("partition_replicas", "Replicas assigned to the partition");
+    private static final Metric IN_SYNC = topic("partition_in_sync_replica", "In-sync replicas of the partition");
     private static final Metric MISSING = topic(
-            "partition_under_replicated_partition", "1 if replicas are not in sync");
+            "partition_under_replicated_partition", "1 if the partition is under-replicated");
 
     private ExporterMetrics() {}
 

@@ -25,15 +25,18 @@ final class GroupLagMetrics {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final Executor THREADS = task -> Thread.ofVirtual().name("group lag").start(task);
 
-    private static final Metric OFFSET = group("current_offset", "Where the group goes on reading");
-    private static final Metric LAG = group("lag", "Records that the group has not read yet");
-    private static final Metric OFFSET_SUM = group("current_offset_sum", "The group's offsets in a topic, added up");
-    private static final Metric LAG_SUM = group("lag_sum", "Records of a topic that the group has not read yet");
-    private static final Metric MEMBERS = group("members", "Members of the group");
+    private static final Metric OFFSET = group("current_offset", "The group's committed offset in the partition");
+    private static final Metric LAG = group("lag",
+            "Consumer lag: records in the partition after the group's committed offset");
+    private static final Metric OFFSET_SUM = group("current_offset_sum",
+            "Sum of the group's committed offsets in the topic");
+    private static final Metric LAG_SUM = group("lag_sum",
+            "Consumer lag of the group, summed over the topic's partitions");
+    private static final Metric MEMBERS = group("members", "Members in the group");
     private static final Metric SECONDS = group(
-            "lag_seconds", "How long ago the first record was written that the group has not read yet");
+            "lag_seconds", "Consumer lag in seconds: the age of the oldest record that the group has not consumed");
     private static final Metric LEFT = group("retention_left_seconds",
-            "How long until retention may delete the first record that the group has not read yet");
+            "Seconds until retention may delete the oldest record that the group has not consumed");
 
     private final Supplier<GroupLag.Lags> lag;
     private CompletableFuture<GroupLag.Lags> asked;

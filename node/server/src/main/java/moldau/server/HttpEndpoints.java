@@ -62,15 +62,15 @@ final class HttpEndpoints implements AutoCloseable {
         boolean hasCertificate = node.isBroker() && clients.guarded() != null
                 && clients.guarded().protocol() == SecurityProtocol.SASL_SSL;
         if (isEncrypted(address) && !hasCertificate) {
-            throw open(wanted, address.getHost(), "asks for TLS, which takes a listener of SASL_SSL: its certificate"
-                    + " is the console's, and its users log in here");
+            throw open(wanted, address.getHost(), "needs a SASL_SSL listener: the console uses that listener's TLS"
+                    + " certificate and authenticates its users");
         }
         if (isHere(address) || isEncrypted(address)) return;
         throw node.isBroker() && clients.guarded() != null
                 ? open(wanted, address.getHost(), "would send passwords in plain text")
                         .remedy("encrypted", HTTP + "=https://" + address.getHost() + ":" + port(address))
-                : open(wanted, address.getHost(), "would let everybody who reaches it write and delete: without a"
-                        + " listener where users log in, the console asks nobody who they are");
+                : open(wanted, address.getHost(), "would let anyone who can reach it write and delete data: the console"
+                        + " cannot authenticate users without a SASL listener");
     }
 
     /// A listener of the registry's own asks nobody who they are: it lets in no more than one for clients does.
@@ -86,16 +86,16 @@ final class HttpEndpoints implements AutoCloseable {
         URI address = address(REGISTRY, wanted, false);
         Listener open = new NodeClients(node).open();
         if (open != null && (isHere(address) || !isHere(open.at().host()))) return;
-        throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, REGISTRY + "=" + wanted + " would let in"
-                + " without a log-in those whom no listener for clients lets in so")
-                .remedy("at the console's address only", REGISTRY + "=");
+        throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, REGISTRY + "=" + wanted + " would give"
+                + " unauthenticated access to hosts that must authenticate on every Kafka listener")
+                .remedy("use the console's address", REGISTRY + "=");
     }
 
     private static EndpointRefused open(String wanted, String host, String why) {
         return new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, HTTP + "=" + wanted + " " + why)
-                .remedy("only this machine", HTTP + "=http://127.0.0.1:9080")
-                .remedy("metrics for others", METRICS + "=http://" + host + ":9404")
-                .remedy("from elsewhere", "ssh -L 9080:127.0.0.1:9080 " + host)
+                .remedy("this machine only", HTTP + "=http://127.0.0.1:9080")
+                .remedy("expose metrics only", METRICS + "=http://" + host + ":9404")
+                .remedy("use an SSH tunnel", "ssh -L 9080:127.0.0.1:9080 " + host)
                 .remedy("no console", HTTP + "=");
     }
 
@@ -122,8 +122,8 @@ final class HttpEndpoints implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             LOG.debug("No address: {}", wanted, e);
         }
-        throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS, key + "=" + wanted + " is no address")
-                .remedy("such as", key + "=http://127.0.0.1:9080");
+        throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS, key + "=" + wanted + " is not a valid URL")
+                .remedy("for example", key + "=http://127.0.0.1:9080");
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
@@ -150,11 +150,12 @@ final class HttpEndpoints implements AutoCloseable {
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
                 } else {
-                    if (isBroker) LOG.warn("There are no pages: clients are known by certificates or tickets only");
+                    if (isBroker) LOG.warn("The web console is disabled: it needs a listener with password"
+                            + " authentication or without authentication");
                     parts.addFirst(listen(address, mayMove, monitoring.answerOn(new Routes())));
                 }
             } catch (IOException e) {
-                LOG.warn("There is no console: {}", e.getMessage());
+                LOG.warn("The web console could not start: {}", e.getMessage());
             }
         }
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
@@ -162,7 +163,7 @@ final class HttpEndpoints implements AutoCloseable {
             try {
                 parts.addFirst(listen(address(METRICS, others, false), false, monitoring.answerAll()));
             } catch (IOException e) {
-                LOG.error("Metrics and health are not served: {}", e.getMessage());
+                LOG.error("The listener for metrics and health checks could not start: {}", e.getMessage());
             }
         }
         String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
@@ -187,7 +188,7 @@ final class HttpEndpoints implements AutoCloseable {
             parts.addFirst(listener);
             LOG.info("The schema registry is at {}", listener.address());
         } catch (IOException e) {
-            LOG.error("The schema registry has no listener of its own: {}", e.getMessage());
+            LOG.error("The schema registry's listener could not start: {}", e.getMessage());
         }
     }
 
@@ -237,7 +238,7 @@ final class HttpEndpoints implements AutoCloseable {
             try {
                 each.close();
             } catch (Exception e) {
-                LOG.warn("{} did not close: {}", each, e.getMessage());
+                LOG.warn("Could not close {}: {}", each, e.getMessage());
             }
         }
     }

@@ -53,7 +53,7 @@ final class JmxMetrics {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                LOG.warn("There are no MBeans any more", e);
+                LOG.warn("Could not update the JMX MBeans", e);
             }
         });
         return () -> {
@@ -151,7 +151,7 @@ final class JmxMetrics {
         try {
             return new ObjectName(text.toString());
         } catch (MalformedObjectNameException e) {
-            throw new IllegalStateException("no name: " + text, e);
+            throw new IllegalStateException("invalid MBean name: " + text, e);
         }
     }
 }

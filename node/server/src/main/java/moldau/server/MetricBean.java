@@ -147,7 +147,7 @@ final class MetricBean implements DynamicMBean {
 
     @Override
     public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(attribute.getName() + " can only be read");
+        throw new AttributeNotFoundException(attribute.getName() + " is read-only");
     }
 
     @Override
@@ -157,7 +157,7 @@ final class MetricBean implements DynamicMBean {
 
     @Override
     public Object invoke(String action, Object[] parameters, String[] signature) throws ReflectionException {
-        throw new ReflectionException(new NoSuchMethodException(action), "there are only attributes");
+        throw new ReflectionException(new NoSuchMethodException(action), "this MBean has no operations");
     }
 
     @Override

@@ -194,7 +194,8 @@ final class NodeClients {
                     try {
                         identity = read();
                     } catch (IllegalArgumentException | UncheckedIOException e) {
-                        LOG.warn("The console keeps the certificate it has: {}", e.getMessage());
+                        LOG.warn("The console could not reload its TLS certificate and keeps the previous one:"
+                                + " {}", e.getMessage());
                     }
                 }
                 return identity.accepting(new Endpoint("console", 1));

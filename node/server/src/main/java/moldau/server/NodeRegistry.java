@@ -40,7 +40,7 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     }
 
     private synchronized Admin admin() {
-        if (isClosed) throw new Unreachable("the node is stopping");
+        if (isClosed) throw new Unreachable("the node is shutting down");
         if (admin != null) return admin;
         Map<String, String> own = new NodeClients(node.settings()).ofOwnWork(node);
         if (own == null) throw new Unreachable("the node is starting");

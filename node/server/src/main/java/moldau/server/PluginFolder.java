@@ -61,8 +61,8 @@ final class PluginFolder implements AutoCloseable {
     private void load(NodeSettings node) throws IOException, ReflectiveOperationException, URISyntaxException {
         folder = Path.of(node.settings().get(BrokerSettings.MOLDAU_PLUGINS)).toAbsolutePath();
         if (!Files.isDirectory(folder)) {
-            throw SettingsRefused.because(BrokerSettings.MOLDAU_PLUGINS.key() + " names " + folder + ", which is no"
-                    + " folder. It is the one in which the jars of plug-ins lie.");
+            throw SettingsRefused.because(BrokerSettings.MOLDAU_PLUGINS.key() + " names " + folder + ", which is not a"
+                    + " directory. Set it to the directory that contains the plug-in jars.");
         }
         NodePlugins.Adapter adapter = adapter();
         for (Path each : entries(folder)) {
@@ -81,9 +81,9 @@ final class PluginFolder implements AutoCloseable {
         try {
             return (NodePlugins.Adapter) Class.forName(ADAPTER, true, ofAdapter).getConstructor().newInstance();
         } catch (ClassNotFoundException missing) {
-            throw SettingsRefused.because("Plug-ins need the jars in " + beside + ", which are missing. In a clone,"
-                    + " `mvn package -DskipTests` makes them; a program that runs a node adds"
-                    + " dev.moldau:moldau-plugins.");
+            throw SettingsRefused.because(
+                    "Plug-ins need the jars in " + beside + ", which are missing. In a clone, run `mvn package"
+                    + " -DskipTests`. In a program that embeds a node, add the dependency dev.moldau:moldau-plugins.");
         }
     }
 
@@ -94,9 +94,10 @@ final class PluginFolder implements AutoCloseable {
                     + ". Keep one.");
         }
         if (having.isEmpty()) {
-            throw SettingsRefused.because("no plug-in in " + folder + " has this class. " + (loaders.isEmpty()
-                    ? "The folder is empty: put" : "There are: " + names(loaders) + ". Check the name, or put")
-                    + " its jar there, or a folder with its jars.");
+            throw SettingsRefused.because("no plug-in in " + folder + " has this class. "
+                    + (loaders.isEmpty() ? "The directory is empty: put"
+                            : "The plug-ins are: " + names(loaders) + ". Check the class name, or put")
+                    + " its jar there, or a directory with its jars.");
         }
         try {
             return Class.forName(name, false, having.getFirst());
@@ -143,7 +144,7 @@ final class PluginFolder implements AutoCloseable {
             for (PluginLoader each : loaders) each.close();
             if (ofAdapter != null) ofAdapter.close();
         } catch (IOException e) {
-            LOG.warn("The jars of plug-ins could not be closed", e);
+            LOG.warn("Could not close the plug-in jars", e);
         }
     }
 }

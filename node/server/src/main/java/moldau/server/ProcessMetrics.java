@@ -27,26 +27,32 @@ final class ProcessMetrics {
 
     private static final Metric IDLE_NETWORK = Metric.gauge(
             "kafka.network", "SocketServer", "NetworkProcessorAvgIdlePercent",
-            "Share of time in which the loops had nothing to do, 0 to 1");
+            "Fraction of time that the event loops were idle, from 0 to 1");
     private static final Metric IDLE_HANDLERS = Metric.gauge("kafka.server", "KafkaRequestHandlerPool",
-            "RequestHandlerAvgIdlePercent", "Share of time in which the loops had nothing to do, 0 to 1");
+            "RequestHandlerAvgIdlePercent", "Fraction of time that the event loops were idle, from 0 to 1");
     private static final Metric DISK_READ = Metric.gauge(
-            "kafka.server", "KafkaServer", "linux-disk-read-bytes", "Bytes this process had read from disks");
+            "kafka.server", "KafkaServer", "linux-disk-read-bytes", "Bytes that this process has read from disk");
     private static final Metric DISK_WRITTEN = Metric.gauge(
-            "kafka.server", "KafkaServer", "linux-disk-write-bytes", "Bytes this process had written to disks");
+            "kafka.server", "KafkaServer", "linux-disk-write-bytes", "Bytes that this process has written to disk");
 
-    private static final Metric MEMORY_USED = jvm("memory_used_bytes", "Memory in use");
-    private static final Metric MEMORY_COMMITTED = jvm("memory_committed_bytes", "Memory taken from the system");
-    private static final Metric MEMORY_MAX = jvm("memory_max_bytes", "Memory that may be used; -1 without a limit");
-    private static final Metric BUFFERS = jvm("buffer_pool_used_bytes", "Memory of buffers outside of the heap");
-    private static final Metric THREADS = jvm("threads_current", "Threads of the system");
+    private static final Metric MEMORY_USED = jvm("memory_used_bytes", "JVM memory in use, in bytes");
+    private static final Metric MEMORY_COMMITTED = jvm("memory_committed_bytes",
+            "JVM memory committed by the operating system, in bytes");
+    private static final Metric MEMORY_MAX = jvm("memory_max_bytes",
+            "Maximum JVM memory in bytes; -1 if there is no limit");
+    private static final Metric BUFFERS = jvm("buffer_pool_used_bytes",
+            "Memory used by off-heap buffer pools, in bytes");
+    private static final Metric THREADS = jvm("threads_current", "Live platform threads");
     private static final Metric GC_COUNT = Metric.total(
             "jvm", "", "gc_collection_seconds_count", "Garbage collections");
-    private static final Metric GC_SECONDS = Metric.total("jvm", "", "gc_collection_seconds_sum", "Time they took");
-    private static final Metric CPU = Metric.total("process", "", "cpu_seconds_total", "Time on processors");
-    private static final Metric START = process("start_time_seconds", "When the process began, since 1970");
-    private static final Metric FILES = process("open_fds", "Open files and sockets");
-    private static final Metric FILES_MAX = process("max_fds", "How many may be open");
+    private static final Metric GC_SECONDS = Metric.total("jvm", "", "gc_collection_seconds_sum",
+            "Seconds spent in garbage collection");
+    private static final Metric CPU = Metric.total("process", "", "cpu_seconds_total",
+            "CPU time used by this process, in seconds");
+    private static final Metric START = process("start_time_seconds",
+            "Start time of the process, in seconds since the Unix epoch");
+    private static final Metric FILES = process("open_fds", "Open file descriptors");
+    private static final Metric FILES_MAX = process("max_fds", "Maximum number of open file descriptors");
 
     private long seenNanos = System.nanoTime();
     private long seenCpuNanos;

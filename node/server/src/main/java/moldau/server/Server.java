@@ -145,7 +145,8 @@ public final class Server implements AutoCloseable {
     /// @throws IllegalStateException if the node is no broker, or not ready
     public Map<String, String> clientSettings() {
         Map<String, String> settings = new NodeClients(node.settings()).ofNode(node);
-        if (settings == null) throw new IllegalStateException("only a broker that is ready has a way for clients");
+        if (settings == null) throw new IllegalStateException(
+                "client settings are available only from a broker that is ready");
         return Map.copyOf(settings);
     }
 

@@ -242,7 +242,7 @@ class RegistryTest {
         try (var socket = new Socket("127.0.0.1", URI.create(server.consoleAddress().orElseThrow()).getPort())) {
             socket.getOutputStream().write(("DELETE /subjects/old-value HTTP/1.0\r\nHost: 127.0.0.1\r\n"
                     + "Origin: http://other.example\r\n\r\n").getBytes());
-            assertTrue(new String(socket.getInputStream().readAllBytes()).contains("another site"));
+            assertTrue(new String(socket.getInputStream().readAllBytes()).contains("cross-origin"));
         }
     }
 

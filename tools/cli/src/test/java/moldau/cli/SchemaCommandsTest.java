@@ -90,9 +90,9 @@ class SchemaCommandsTest {
 
         assertFails(Exit.FAILED, "line 2, the value: total must be int",
                 say("{}\n{'total':'x'}", "produce copy --schema orders-value"));
-        assertFails(Exit.NOT_FOUND, "no subject 'other-value'", say("{}", "produce other --encode"));
+        assertFails(Exit.NOT_FOUND, "subject 'other-value' was not found", say("{}", "produce other --encode"));
         String breaking = ORDER.replace("'total'", "'sum'");
-        assertFails(Exit.FAILED, "'sum' is not written and has no default",
+        assertFails(Exit.FAILED, "'sum' is missing from the writer's schema and has no default",
                 say(breaking, "schema check orders-value -"));
         assertEquals("orders-value: compatibility NONE, mode READWRITE\n",
                 ok("", "schema config orders-value --compatibility none"));
@@ -122,10 +122,10 @@ class SchemaCommandsTest {
         assertEquals("81a161a162", ok("", "consume mixed -o 1 -n 1 -f %v{hex}"));
         Said said = say("", read + " --decode");
         assertEquals("{\"a\":[1,2.5,null]}\n{\"a\":\"b\"}\ntext \n\0\0\0'\u000fA\n", said.out());
-        assertTrue(said.err().contains("offset 3 of mixed-0 stays as it is: no schema has the id 9999"), said.err());
+        assertTrue(said.err().contains("offset 3 of mixed-0 stays as it is: schema 9999 was not found"), said.err());
 
         String elsewhere = " --registry " + server.consoleAddress().orElseThrow() + "/nothing";
-        assertFails(Exit.FAILED, "not that of a schema registry", say("", read + " --decode -g readers" + elsewhere));
+        assertFails(Exit.FAILED, "not come from a schema registry", say("", read + " --decode -g readers" + elsewhere));
         assertEquals("3", ok("", read + " -g readers -f %o"), "a group loses nothing by a registry that fails");
     }
 }

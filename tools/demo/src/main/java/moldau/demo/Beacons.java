@@ -76,7 +76,7 @@ final class Beacons {
 
     private void ingest(Call call) throws IOException {
         if (!call.part("topic").equals(SiteAnalytics.VIEWS)) {
-            throw new Refusal(404, "only " + SiteAnalytics.VIEWS + " is taken here");
+            throw new Refusal(404, "this endpoint accepts only " + SiteAnalytics.VIEWS);
         }
         String visitor = visitor(call.client(), text(call.header("User-Agent")));
         int count = 0;

@@ -71,7 +71,7 @@ final class Dashboard {
         try {
             Tally.fill(breakdown, streams, call.query("to", null) == null ? toMs : toMs - windowMs);
         } catch (InvalidStateStoreException e) {
-            throw new Refusal(409, "The program is reading its stores");
+            throw new Refusal(409, "The application is restoring its state stores");
         }
         call.json(breakdown::write);
     }

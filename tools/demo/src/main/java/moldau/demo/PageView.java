@@ -54,7 +54,7 @@ record PageView(
         long cents = 0;
         boolean isBot = false;
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), bytes)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) throw new SerializationException("no object");
+            if (json.nextToken() != JsonToken.START_OBJECT) throw new SerializationException("expected a JSON object");
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 json.nextToken();
@@ -70,9 +70,9 @@ record PageView(
                 }
             }
         } catch (JacksonException e) {
-            throw new SerializationException("this is no page view: " + e.getOriginalMessage(), e);
+            throw new SerializationException("invalid page view: " + e.getOriginalMessage(), e);
         }
-        if (page == null || page.isEmpty()) throw new SerializationException("a page view has a page");
+        if (page == null || page.isEmpty()) throw new SerializationException("a page view must have the field page");
         return new PageView(page, text(source), text(country), text(device), text(step), cents, isBot);
     }
 

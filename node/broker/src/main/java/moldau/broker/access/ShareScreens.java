@@ -77,7 +77,7 @@ final class ShareScreens {
             for (var each : member.assignment().topicPartitions()) names.add(each.topicName());
             if (names.stream().allMatch(name -> sees(access, name))) continue;
             return ShareGroupDescribeResponse.Group.DEFAULT.withGroupId(group.groupId()).withErrorCode(TOPIC_REFUSED)
-                    .withErrorMessage("The group reads topics that you may not describe.");
+                    .withErrorMessage("The group reads topics that you are not authorized to describe.");
         }
         return group.withAuthorizedOperations(
                 access.operations(group.authorizedOperations(), ResourceType.GROUP, group.groupId()));

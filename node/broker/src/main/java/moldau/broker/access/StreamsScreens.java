@@ -56,7 +56,7 @@ final class StreamsScreens {
         }
         if (!names.stream().allMatch(name -> access.sees(AclOperation.DESCRIBE, ResourceType.TOPIC, name))) {
             return StreamsGroupDescribeResponse.Group.DEFAULT.withGroupId(group.groupId()).withErrorCode(TOPIC_REFUSED)
-                    .withErrorMessage("The group uses topics that you may not describe.");
+                    .withErrorMessage("The group uses topics that you are not authorized to describe.");
         }
         return group.withAuthorizedOperations(
                 access.operations(group.authorizedOperations(), ResourceType.GROUP, group.groupId()));

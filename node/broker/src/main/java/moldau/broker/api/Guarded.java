@@ -136,7 +136,7 @@ final class Guarded implements Handler {
     /// Who wants no answer learns by the end of the connection that something went wrong (behaviour 51).
     private static void refuse(moldau.wire.message.Request question, Response refusal, Responder responder) {
         if (question instanceof ProduceRequest it && it.acks() == 0) {
-            responder.close("produced without a right and with acks=0");
+            responder.close("the client produced with acks=0 and is not authorized");
         } else {
             responder.send(refusal::write);
         }
@@ -174,7 +174,7 @@ final class Guarded implements Handler {
 
         @Override
         public void nothing() {
-            outer.close("produced without a right and with acks=0");
+            outer.close("the client produced with acks=0 and is not authorized");
         }
 
         @Override

@@ -75,7 +75,8 @@ public final class Authentications {
             if (maker != null) return mechanisms.isEmpty() ? made(it) : Principal.ANONYMOUS;
             if (it.certifiedName().isEmpty()) return Principal.ANONYMOUS;
             String name = names.of(it.certifiedName());
-            if (name == null) throw new Malformed("ssl.principal.mapping.rules have no name for " + it.certifiedName());
+            if (name == null) throw new Malformed(
+                    "no rule in ssl.principal.mapping.rules matches " + it.certifiedName());
             return new Principal("User", name, false);
         }
 
@@ -113,7 +114,7 @@ public final class Authentications {
                             Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS))),
                     world.work());
         } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("The listener " + listener.name() + ": " + e.getMessage());
+            throw SettingsRefused.because("Listener " + listener.name() + ": " + e.getMessage());
         }
     }
 
@@ -135,7 +136,7 @@ public final class Authentications {
             } else if (each.equals(Credentials.GSSAPI) && enabled.size() > 1
                     && find(world, own, listener.name(), each) == null) {
                 // The default of the setting has it, and lists are copied: others can log in all the same.
-                LOG.warn("The listener {} lets nobody in by GSSAPI: {}",
+                LOG.warn("GSSAPI authentication is disabled on listener {}: {}",
                         listener.name(), missing(listener.name(), each));
             } else if (each.equals(Credentials.GSSAPI)) {
                 Supplier<Kerberos.Talk> key = key(world, own, listener.name());
@@ -143,12 +144,12 @@ public final class Authentications {
                         world.kerberos().realm(), own.get(AccessSettings.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
                 offered.put(each, () -> new Exchange.ByTicket(key, names));
             } else {
-                LOG.warn("The listener {} cannot let anybody in by {}: Moldau has no such mechanism yet",
+                LOG.warn("Listener {} does not offer the SASL mechanism {}, because Moldau does not support it",
                         listener.name(), each);
             }
         }
         if (offered.isEmpty()) {
-            throw new IllegalArgumentException("sasl.enabled.mechanisms names none that Moldau has: " + enabled
+            throw new IllegalArgumentException("sasl.enabled.mechanisms contains no supported mechanism: " + enabled
                     + "; expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI");
         }
         return offered;
@@ -190,7 +191,9 @@ public final class Authentications {
     private static String missing(String listener, String mechanism) {
         return "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + mechanism.toLowerCase(Locale.ROOT) + JAAS
                 + " is missing: "
-                + (mechanism.equals(Credentials.GSSAPI) ? "it names this node's keytab" : "it says who may log in");
+                + (mechanism.equals(Credentials.GSSAPI) ? "it must name this node's"
+                        + " keytab" : "it must list the users and"
+                        + " their passwords");
     }
 
     /// Whether there is something to [#look] at.

@@ -42,46 +42,47 @@ final class BearerTokens {
         boolean anyAudience = own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE);
         boolean anyIssuer = own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER);
         if (rules.audiences.isEmpty() && !anyAudience) {
-            throw new IllegalArgumentException("sasl.oauthbearer.expected.audience is missing: tokens for others "
-                    + "would be taken");
+            throw new IllegalArgumentException("sasl.oauthbearer.expected.audience is missing: without it, tokens for"
+                    + " other services would be accepted");
         }
         if (rules.issuer.isEmpty() && !anyIssuer) {
-            throw new IllegalArgumentException("sasl.oauthbearer.expected.issuer is missing: tokens of others would "
-                    + "be taken");
+            throw new IllegalArgumentException("sasl.oauthbearer.expected.issuer is missing: without it, tokens from"
+                    + " other issuers would be accepted");
         }
     }
 
     /// @throws Malformed with the reason, if it is not good
     Good judge(String token) {
-        if (token.length() > CHARS_MAX) throw new Malformed("a token is too long");
+        if (token.length() > CHARS_MAX) throw new Malformed("the token is too long");
         String[] parts = token.split("\\.", -1);
-        if (parts.length != 3) throw new Malformed("a token has " + parts.length + " parts: expected 3");
+        if (parts.length != 3) throw new Malformed("the token has " + parts.length + " parts: expected 3");
         Map<String, Object> header = json(parts[0]);
-        if (header.containsKey("crit")) throw new Malformed("a token has headers that must be understood");
+        if (header.containsKey("crit")) throw new Malformed("the token has critical headers, which are not supported");
         String id = header.get("kid") instanceof String kid ? kid : "";
         if (!keys.get().has(id)) keys.missing();
         boolean isSigned = keys.get().isSigned(id, String.valueOf(header.get("alg")), parts[0] + "." + parts[1],
                 Jwks.bytes(parts[2]));
-        if (!isSigned) throw new Malformed("a token is not signed by a key of the issuer");
+        if (!isSigned) throw new Malformed("the token is not signed with a key of the issuer");
         return claims(json(parts[1]));
     }
 
     private Good claims(Map<String, Object> claims) {
         long now = clock.wallMs() / 1_000;
         double until = seconds(claims, "exp", true);
-        if (until + rules.skewSeconds <= now) throw new Malformed("a token has expired");
-        if (seconds(claims, "nbf", false) - rules.skewSeconds > now) throw new Malformed("a token is not valid yet");
-        if (seconds(claims, "iat", false) - rules.skewSeconds > now) throw new Malformed("a token is of the future");
+        if (until + rules.skewSeconds <= now) throw new Malformed("the token has expired");
+        if (seconds(claims, "nbf", false) - rules.skewSeconds > now) throw new Malformed("the token is not valid yet");
+        if (seconds(claims, "iat", false) - rules.skewSeconds > now) throw new Malformed(
+                "the token's issue time is in the future");
         if (!rules.issuer.isEmpty() && !rules.issuer.equals(claims.get("iss"))) {
-            throw new Malformed("a token was issued by somebody else");
+            throw new Malformed("the token's issuer is not the expected issuer");
         }
         Object audience = claims.get("aud");
         List<?> named = audience instanceof List<?> list ? list : List.of(String.valueOf(audience));
         if (!rules.audiences.isEmpty() && rules.audiences.stream().noneMatch(named::contains)) {
-            throw new Malformed("a token is for somebody else");
+            throw new Malformed("the token's audience is not the expected audience");
         }
         if (!(claims.get(rules.subject) instanceof String user) || user.isBlank()) {
-            throw new Malformed("a token names nobody: its claim " + rules.subject + " is missing");
+            throw new Malformed("the token has no subject: its claim " + rules.subject + " is missing");
         }
         return new Good(user, Math.max(1, (long) (until * 1_000) - clock.wallMs()));
     }
@@ -90,7 +91,7 @@ final class BearerTokens {
         Object value = claims.get(name);
         if (value instanceof Double seconds) return seconds;
         if (value == null && !isRequired) return 0;
-        throw new Malformed("a token has no time in " + name);
+        throw new Malformed("the token's claim " + name + " is missing or is not a time");
     }
 
     private static Map<String, Object> json(String part) {

@@ -42,8 +42,8 @@ final class CertificateNames {
     }
 
     private static IllegalArgumentException wrong(String part) {
-        return new IllegalArgumentException("ssl.principal.mapping.rules has no rule in '" + part
-                + "': expected RULE:pattern/name/, RULE:pattern/name/L, RULE:pattern/name/U or DEFAULT");
+        return new IllegalArgumentException("ssl.principal.mapping.rules has an invalid rule '" + part + "': expected"
+                + " RULE:pattern/name/, RULE:pattern/name/L, RULE:pattern/name/U or DEFAULT");
     }
 
     /// @return null if no rule is for it

@@ -119,8 +119,8 @@ interface Exchange {
             if (!talk.isOver()) return new Said.Challenge(answer);
             String name = names.of(talk.peer());
             if (name == null) {
-                return new Said.Refused("Authentication failed: sasl.kerberos.principal.to.local.rules have no name "
-                        + "for " + talk.peer());
+                return new Said.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
+                        + " matches " + talk.peer());
             }
             // Some clients say the short name, which is the same user.
             if (!talk.actsFor().equals(talk.peer()) && !talk.actsFor().equals(name)) {
@@ -176,12 +176,12 @@ interface Exchange {
         private Said first(String text) {
             int second = text.indexOf(',', text.indexOf(',') + 1);
             if (second < 0 || !text.startsWith("n,")) {
-                throw new Malformed("a SCRAM client binds its log-in to a channel, which is not supported");
+                throw new Malformed("the SCRAM client requested channel binding, which is not supported");
             }
             String actsFor = text.substring(2, second);
             String bare = text.substring(second + 1);
             Map<String, String> parts = ScramText.read(bare);
-            if (!bare.startsWith("n=")) throw new Malformed("a SCRAM message begins with a part that is not known");
+            if (!bare.startsWith("n=")) throw new Malformed("the SCRAM message begins with an unknown attribute");
             user = ScramText.unescaped(ScramText.part(parts, "n"));
             if (!actsFor.isEmpty() && !actsFor.equals("a=" + ScramText.escaped(user))) {
                 return new Said.Refused("Authentication failed: Client requested an authorization id that is "
@@ -202,7 +202,7 @@ interface Exchange {
         private Said last(String text) {
             Map<String, String> parts = ScramText.read(text);
             int proofAt = text.lastIndexOf(",p=");
-            if (proofAt < 0) throw new Malformed("a SCRAM message has no proof at its end");
+            if (proofAt < 0) throw new Malformed("the SCRAM message does not end with a proof");
             // Older releases of librdkafka say their own part twice; the proof is of all of it anyway.
             boolean isOurs = ScramText.part(parts, "r").endsWith(nonce)
                     && ScramText.part(parts, "c").equals(ScramText.base64(ScramText.utf8(header)));

@@ -33,8 +33,8 @@ final class IssuerKeys implements Supplier<Jwks> {
         this.url = own.find(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL).orElse("");
         this.refreshMs = own.get(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS);
         if (url.isEmpty()) {
-            throw new IllegalArgumentException("sasl.oauthbearer.jwks.endpoint.url is missing: it says where the keys "
-                    + "of who issues tokens are");
+            throw new IllegalArgumentException(
+                    "sasl.oauthbearer.jwks.endpoint.url is missing: set it to the URL of the token issuer's keys");
         }
         Urls.check("sasl.oauthbearer.jwks.endpoint.url", url);
         fetch();
@@ -62,9 +62,9 @@ final class IssuerKeys implements Supplier<Jwks> {
         isWanted = false;
         try {
             now = Jwks.read(ScramText.text(Urls.read(world, url, List.of(), null)));
-            if (now.isEmpty()) LOG.error("There is no key of use at {}", url);
+            if (now.isEmpty()) LOG.error("The JWKS at {} contains no usable key", url);
         } catch (DiskFault | Malformed e) {
-            LOG.error("The keys of who issues tokens cannot be had, those before them stay: {}", e.getMessage());
+            LOG.error("Could not load the token issuer's keys, so the previous keys stay in use: {}", e.getMessage());
         }
     }
 }

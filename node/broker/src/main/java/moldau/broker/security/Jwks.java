@@ -46,7 +46,8 @@ final class Jwks {
     ///
     /// @throws Malformed if it is no set of keys
     static Jwks read(String text) {
-        if (!(JsonValue.object(text).get("keys") instanceof List<?> keys)) throw new Malformed("no keys in a JWKS");
+        if (!(JsonValue.object(text).get("keys") instanceof List<?> keys)) throw new Malformed(
+                "the JWKS contains no keys");
         var byId = new HashMap<String, PublicKey>();
         for (Object each : keys) {
             if (!(each instanceof Map<?, ?> key) || byId.size() >= KEYS_MAX) continue;
@@ -72,7 +73,7 @@ final class Jwks {
                     new ECPoint(number(key, "x"), number(key, "y")),
                     parameters.getParameterSpec(ECParameterSpec.class)));
         } catch (GeneralSecurityException e) {
-            throw new Malformed("a key in a JWKS cannot be used: " + e.getMessage());
+            throw new Malformed("a key in the JWKS is invalid: " + e.getMessage());
         }
     }
 
@@ -84,7 +85,7 @@ final class Jwks {
         try {
             return Base64.getUrlDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw new Malformed("a part is not in Base64 for URLs");
+            throw new Malformed("a value is not valid Base64url");
         }
     }
 

@@ -62,7 +62,7 @@ final class KerberosNames {
     }
 
     private static IllegalArgumentException wrong(String text) {
-        return new IllegalArgumentException("sasl.kerberos.principal.to.local.rules has no rule in '" + text
+        return new IllegalArgumentException("sasl.kerberos.principal.to.local.rules has an invalid rule '" + text
                 + "': expected DEFAULT, or one such as RULE:[1:$1@$0](.*@EXAMPLE.ORG)s/@.*//");
     }
 

@@ -60,9 +60,11 @@ final class ListenerKeys implements TlsEngines {
         if (days >= WARN_DAYS || days == toldDays) return;
         toldDays = days;
         if (seconds < 0) {
-            LOG.error("The certificate of the listener {} has ended: nobody believes it any more", listener);
+            LOG.error("The TLS certificate of listener {} has expired. Clients cannot connect until you replace the"
+                    + " keystore; no restart is needed.", listener);
         } else {
-            LOG.warn("The certificate of the listener {} ends in {} days: another is taken into use when it is there",
+            LOG.warn("The TLS certificate of listener {} expires in {} days. Replace the keystore; no restart is"
+                    + " needed.",
                     listener, days);
         }
     }
@@ -84,11 +86,11 @@ final class ListenerKeys implements TlsEngines {
             if (texts(settings).equals(texts) && areFilesSame()) return;
             read(settings);
             trouble = "";
-            LOG.info("The listener {} has other keys from now on", listener);
+            LOG.info("Listener {} has reloaded its TLS keys and certificates", listener);
         } catch (IllegalArgumentException | DiskFault e) {
             if (trouble.equals(e.getMessage())) return;
             trouble = e.getMessage();
-            LOG.error("The new keys of the listener {} cannot be used, those before them stay: {}",
+            LOG.error("The new TLS keys of listener {} are not usable, so the previous keys stay in use: {}",
                     listener, e.getMessage());
         }
     }

@@ -70,8 +70,8 @@ public final class ListenerNetworks {
             return new SaslNetwork(network, world, Credentials.of(
                     world, own, mechanism, Authentications.jaas(world, own, listener, mechanism)));
         } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("This node cannot log in at the listener " + listener + " of others: "
-                    + e.getMessage());
+            throw SettingsRefused.because(
+                    "This node cannot authenticate to other nodes on listener " + listener + ": " + e.getMessage());
         }
     }
 
@@ -115,11 +115,11 @@ public final class ListenerNetworks {
         try {
             identity = new ListenerKeys(listener, own, world::file, asked(all, listener, protocol, own));
         } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("The listener " + listener + ": " + e.getMessage());
+            throw SettingsRefused.because("Listener " + listener + ": " + e.getMessage());
         }
         if (listens && !identity.areThere()) {
-            throw SettingsRefused.because("The listener " + listener + " is to speak TLS and has no key: give it "
-                    + "ssl.keystore.location, or ssl.keystore.key and ssl.keystore.certificate.chain.");
+            throw SettingsRefused.because("Listener " + listener + " uses TLS but has no private key. Set"
+                    + " ssl.keystore.location, or ssl.keystore.key and ssl.keystore.certificate.chain.");
         }
         identity.warn(world.clock().wallMs());
         keys.put(listener, identity);
@@ -163,7 +163,7 @@ public final class ListenerNetworks {
     }
 
     private static void refused(String listener, Endpoint peer, String why) {
-        LOG.info("No TLS handshake with {} on the listener {}: {}", peer, listener, Printable.of(why));
+        LOG.info("The TLS handshake with {} on listener {} failed: {}", peer, listener, Printable.of(why));
     }
 
     /// The network a listener of this node is to listen on.

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
 final class SaslLogin implements ListenerAuthentication.Login {
-    static final String NAMELESS = "the plug-in of principal.builder.class cannot say whose connection this is";
+    static final String NAMELESS =
+            "the principal.builder.class plug-in could not build a principal for this connection";
 
     private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
 
@@ -76,9 +77,9 @@ final class SaslLogin implements ListenerAuthentication.Login {
         } else if (request.api() == Api.API_VERSIONS) {
             client.turnAway(responder,
                     ApiVersionsResponse.DEFAULT.withErrorCode(Errors.ILLEGAL_SASL_STATE)::write, terms.delayMs(),
-                    "ApiVersions between SaslHandshake and SaslAuthenticate");
+                    "the client sent ApiVersions between SaslHandshake and SaslAuthenticate");
         } else {
-            responder.close("a " + request.api().apiName() + " before it has logged in");
+            responder.close("the client sent a " + request.api().apiName() + " request before authenticating");
         }
     }
 
@@ -93,17 +94,20 @@ final class SaslLogin implements ListenerAuthentication.Login {
         if (chosen == null) {
             client.turnAway(responder,
                     new SaslHandshakeResponse(Errors.UNSUPPORTED_SASL_MECHANISM, offered)::write, terms.delayMs(),
-                    "it wants to log in by " + Printable.escape(asked.mechanism()) + ", which is not offered here");
+                    "the client requested the SASL mechanism " + Printable.escape(asked.mechanism()) + ", which is not"
+                    + " enabled on this listener");
         } else if (request.version() == 0 && client.isIn()) {
             client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
-                    terms.delayMs(), "it repeats its log-in as clients before Kafka 1.0 could not");
+                    terms.delayMs(), "the client tried to re-authenticate with SaslHandshake version 0, which does not"
+                            + " support that");
         } else {
             exchange = chosen.get();
             mechanism = asked.mechanism();
             isBare = request.version() == 0;
             if (isBare && exchange.lane() != null) {
                 client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
-                        terms.delayMs(), "it logs in by " + asked.mechanism() + " as clients before Kafka 1.0 do");
+                        terms.delayMs(), "the client requested " + asked.mechanism() + " with SaslHandshake version 0,"
+                                + " which is not supported for this mechanism");
                 return;
             }
             responder.send(new SaslHandshakeResponse(Errors.NONE, offered)::write);
@@ -139,7 +143,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
         var said = new AtomicReference<Exchange.Said>();
         work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), client.loop(), failure -> {
             // Strangers must not bring a node down by what the JDK stumbles over.
-            if (failure != null) LOG.error("A log-in could not be judged", failure);
+            if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
             if (client.isClosed()) return;
             answer(failure == null ? said.get() : new Exchange.Said.Refused("Authentication failed"), responder);
         });

@@ -77,7 +77,7 @@ final class AccessApi {
         var password = new Secret(given.text("password"));
         Users users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
-        if (known != null && !given.flag("replace")) throw new Refusal(409, "there is a user " + name + " already");
+        if (known != null && !given.flag("replace")) throw new Refusal(409, "user " + name + " already exists");
         (known == null ? Map.of(ScramMechanism.SHA_512, ITERATIONS) : known)
                 .forEach((mechanism, iterations) -> users.set(name, mechanism, iterations, password));
         SmallAnswer.send(call, Map.of());
@@ -87,7 +87,7 @@ final class AccessApi {
         String name = Given.of(call.body()).text("name");
         Users users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
-        if (known == null) throw new Refusal(404, "there is no user " + name);
+        if (known == null) throw new Refusal(404, "user " + name + " does not exist");
         for (ScramMechanism each : known.keySet()) users.remove(name, each);
         SmallAnswer.send(call, Map.of());
     }
@@ -110,7 +110,7 @@ final class AccessApi {
 
     private static List<CreateAclsRequest.Creation> rules(Call call) throws IOException {
         List<Given> rules = Given.of(call.body()).objects("rules");
-        if (rules.isEmpty()) throw new Refusal(400, "rules is empty");
+        if (rules.isEmpty()) throw new Refusal(400, "'rules' must contain at least one ACL");
         return rules.stream().map(each -> new CreateAclsRequest.Creation(
                 named(ResourceType.values(), each, "resource").code(), each.text("name"),
                 named(PatternType.values(), each, "pattern").code(), each.text("principal"), each.text("host", "*"),
@@ -121,7 +121,7 @@ final class AccessApi {
     private static <E extends Enum<E>> E named(E[] all, Given rule, String field) {
         String text = rule.text(field);
         for (E each : all) if (word(each).equals(text) && !VAGUE.contains(text)) return each;
-        throw new Refusal(400, field + " is one of " + String.join(", ",
+        throw new Refusal(400, field + " must be one of " + String.join(", ",
                 List.of(all).stream().map(AccessApi::word).filter(each -> !VAGUE.contains(each)).toList()));
     }
 
@@ -130,6 +130,9 @@ final class AccessApi {
     }
 
     private static void check(short code, String words) {
-        if (code != Errors.NONE) throw new Refused(code, "the rules", words);
+        if (code == Errors.SECURITY_DISABLED) {
+            throw new Refusal(409, "ACLs are off: set authorizer.class.name on every node.");
+        }
+        if (code != Errors.NONE) throw new Refused(code, "ACLs", words);
     }
 }

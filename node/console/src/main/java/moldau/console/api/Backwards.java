@@ -62,7 +62,7 @@ final class Backwards {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
             if (!round.isEmpty() && read(consumer, round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
-                throw new Refusal(503, "no broker sent records within " + FIRST_PATIENCE.toSeconds() + " seconds");
+                throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
             }
             for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
                 length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));

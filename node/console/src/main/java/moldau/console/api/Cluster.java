@@ -95,14 +95,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     public synchronized Admin admin() {
-        if (isClosed) throw new Refusal(503, "the node is stopping");
+        if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (admin == null) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
         return admin;
     }
 
     /// It gives a record up after ten seconds, so that none is written minutes after a page has said that it failed.
     public synchronized Producer producer() {
-        if (isClosed) throw new Refusal(503, "the node is stopping");
+        if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (producer == null) {
             producer = Producer.open(settings(Map.of("max.block.ms", "10000", "delivery.timeout.ms", "10000")));
         }

@@ -19,7 +19,7 @@ record Given(Map<String, Object> fields) {
         Object value = fields.get(name);
         if (value == null) return otherwise;
         if (value instanceof String text) return text;
-        throw new Refusal(400, name + " must be a text");
+        throw new Refusal(400, name + " must be a string");
     }
 
     String text(String name) {
@@ -35,7 +35,7 @@ record Given(Map<String, Object> fields) {
             if (value instanceof BigDecimal number) return number.longValueExact();
             if (value instanceof String text) return Long.parseLong(text.strip());
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new Refusal(400, name + " is no whole number: " + value);
+            throw new Refusal(400, name + " must be an integer, not " + value);
         }
         throw new Refusal(400, name + " must be a number");
     }

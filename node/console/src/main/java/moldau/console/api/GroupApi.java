@@ -143,7 +143,7 @@ final class GroupApi {
         Groups groups = cluster.admin().groups();
         boolean isShared = groups.shares().find(name) != null;
         Map<TopicPartition, Groups.Committed> now = isShared ? groups.shares().starts(name) : groups.committed(name);
-        if (now.isEmpty()) throw new Refusal(409, "group " + name + " has read nothing yet");
+        if (now.isEmpty()) throw new Refusal(409, "group " + name + " has no committed offsets");
         Map<TopicPartition, Long> then = places(now, given);
         if (!given.flag("dry")) {
             if (!isShared) groups.commit(name, then);
@@ -179,7 +179,7 @@ final class GroupApi {
                     then.put(each, offset < 0 ? ends.get(each) : offset));
             case "by" -> now.forEach((each, at) -> then.put(each,
                     Math.clamp(at.offset() + given.number("by", 0), starts.get(each), ends.get(each))));
-            default -> throw new Refusal(400, "to is one of start, end, time and by");
+            default -> throw new Refusal(400, "'to' must be start, end, time or by");
         }
         return then;
     }

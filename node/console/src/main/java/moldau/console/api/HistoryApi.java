@@ -58,7 +58,8 @@ final class HistoryApi {
     }
 
     private NodeHistory history() {
-        if (memory.history() == null) throw new Refusal(404, "History is kept by nodes: open the console of one");
+        if (memory.history() == null) throw new Refusal(404,
+                "Only nodes keep history. Open the web console of a node.");
         return memory.history();
     }
 

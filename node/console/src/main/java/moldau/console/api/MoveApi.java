@@ -92,7 +92,7 @@ final class MoveApi {
             return;
         }
         if (!mark.equals(given.text("seen"))) {
-            throw new Refusal(409, "the cluster has changed since this plan was made; look at the new one");
+            throw new Refusal(409, "the cluster has changed since this plan was made; review the new plan");
         }
         if (!changes.isEmpty()) {
             check(admin.replicas().move(changes), Set.of());
@@ -110,17 +110,17 @@ final class MoveApi {
             case "partition" -> {
                 var partition = new TopicPartition(given.text("topic"), given.count("partition"));
                 List<Integer> now = census.replicas().get(partition);
-                if (now == null) throw new Refusal(404, "there is no partition " + partition);
+                if (now == null) throw new Refusal(404, "partition " + partition + " does not exist");
                 List<Integer> to = given.counts("to");
                 if (to.isEmpty() || Set.copyOf(to).size() < to.size()) {
-                    throw new Refusal(400, "name at least one broker, and each once");
+                    throw new Refusal(400, "specify at least one broker, and no broker twice");
                 }
                 for (int each : without(to, now)) {
-                    if (!census.brokers().contains(each)) throw new Refusal(409, "no broker " + each + " is up");
+                    if (!census.brokers().contains(each)) throw new Refusal(409, "broker " + each + " is not running");
                 }
                 yield census.plan().place(partition, to);
             }
-            default -> throw new Refusal(400, "what is balance, drain or partition");
+            default -> throw new Refusal(400, "'what' must be balance, drain or partition");
         };
     }
 
@@ -158,7 +158,7 @@ final class MoveApi {
         if (refused.isEmpty()) return;
         Replicas.Outcome first = refused.getFirst().getValue();
         throw new Refusal(first.error() == Errors.CLUSTER_AUTHORIZATION_FAILED ? 403 : 409,
-                refused.size() + " of " + outcomes.size() + " partitions were refused, such as "
+                refused.size() + " of " + outcomes.size() + " partitions were rejected, for example "
                 + refused.getFirst().getKey() + ": " + first.words());
     }
 

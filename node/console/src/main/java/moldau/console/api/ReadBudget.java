@@ -18,7 +18,7 @@ final class ReadBudget {
     private static final long HEAP = Runtime.getRuntime().maxMemory();
     static final ReadBudget SEARCHES = new ReadBudget(Math.clamp(HEAP / (120 << 20), 1, 8), "searches are running");
     static final ReadBudget FOLLOWERS =
-            new ReadBudget(Math.clamp(HEAP / (40 << 20), 2, 64), "pages follow a topic");
+            new ReadBudget(Math.clamp(HEAP / (40 << 20), 2, 64), "browser tabs are following a topic");
     /// Longer than a search takes.
     private static final int WAIT_SECONDS = 8;
 
@@ -33,7 +33,7 @@ final class ReadBudget {
 
     private ReadBudget(int count, String what) {
         places = new Semaphore(count, true);
-        refusal = count + " " + what + ", which is all that this node has memory for; try again in a moment";
+        refusal = count + " " + what + ", which is this node's limit; try again in a moment";
     }
 
     Turn enter() {
@@ -41,7 +41,7 @@ final class ReadBudget {
             if (!places.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) throw new Refusal(503, refusal);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal(503, "the node is stopping");
+            throw new Refusal(503, "the node is shutting down");
         }
         return places::release;
     }

@@ -49,7 +49,7 @@ final class RecordApi {
         List<TopicPartition> all = cluster.admin().partitions(call.part("topic"));
         long one = call.number("partition", -1, -1, Integer.MAX_VALUE);
         if (one < 0) return all;
-        if (one >= all.size()) throw new Refusal(404, "there is no partition " + one);
+        if (one >= all.size()) throw new Refusal(404, "partition " + one + " does not exist");
         return List.of(all.get((int) one));
     }
 
@@ -106,7 +106,7 @@ final class RecordApi {
                         Long.parseLong(each.substring(colon + 1)));
             }
         } catch (IndexOutOfBoundsException | NumberFormatException e) {
-            throw new Refusal(400, "next is no place in a topic: " + text);
+            throw new Refusal(400, "'next' is not a valid position in a topic: " + text);
         }
         return offsets;
     }
@@ -210,7 +210,7 @@ final class RecordApi {
         try {
             return RecordEncoder.of(cluster.schemas(), schema, null).encode(text);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "The " + part + " does not fit " + schema + ": " + e.getMessage());
+            throw new Refusal(400, "The " + part + " does not match " + schema + ": " + e.getMessage());
         }
     }
 
@@ -224,11 +224,11 @@ final class RecordApi {
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof Refused refused)) throw new Refusal(503, e.getCause().getMessage());
             if (!Errors.retriable(refused.code())) throw refused;
-            throw new Refusal(503, "The record is given up. It may have been written all the same, so look before you"
-                    + " send it again. " + refused.words());
+            throw new Refusal(503, "Sending the record failed. It may still have been written, so check the topic"
+                    + " before you send it again. " + refused.words());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal(503, "the node is stopping");
+            throw new Refusal(503, "the node is shutting down");
         }
     }
 }

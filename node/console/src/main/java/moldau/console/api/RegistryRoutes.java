@@ -43,7 +43,8 @@ public final class RegistryRoutes {
     public Routes answerAlone() {
         var routes = new Routes();
         each((method, path) -> routes.open(method, path, call -> {
-            if (call.header("Origin") != null) throw new Refusal(403, "this address is for programs, not for pages");
+            if (call.header("Origin") != null) throw new Refusal(403,
+                    "this address does not accept requests from web pages");
             answer(call);
         }));
         // What scripts ask while they wait for a registry to start.

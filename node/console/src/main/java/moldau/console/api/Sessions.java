@@ -152,7 +152,7 @@ public final class Sessions implements AutoCloseable {
     public Cluster caller(Call call) throws InterruptedException {
         String header = call.header("Authorization");
         Session session = header == null ? find(call) : ofProgram(header, callers.sharedAddress(call));
-        if (session == null) throw new Refusal(401, "a user and the right password are needed");
+        if (session == null) throw new Refusal(401, "a valid user name and password are required");
         return session.cluster;
     }
 
@@ -183,7 +183,8 @@ public final class Sessions implements AutoCloseable {
 
     /// As [#enter], at a pace at which guessing does not pay.
     private Cluster admit(String user, String password, String address) throws InterruptedException {
-        if (!places.tryAcquire(10, TimeUnit.SECONDS)) throw new Refusal(503, "too many log in just now: try again");
+        if (!places.tryAcquire(10, TimeUnit.SECONDS)) throw new Refusal(503,
+                "too many users are authenticating at the same time; try again");
         try {
             Cluster cluster = enter(user, password, address);
             if (cluster == null) TimeUnit.MILLISECONDS.sleep(WRONG_MS);
@@ -198,7 +199,7 @@ public final class Sessions implements AutoCloseable {
         String user = given.text("user");
         String address = callers.address(call);
         Cluster cluster = admit(user, given.text("password"), address);
-        if (cluster == null) throw new Refusal(403, "The user or the password is not right");
+        if (cluster == null) throw new Refusal(403, "The user name or password is incorrect");
         end(call);
         String key = HttpListener.random();
         begin(key, new Session(cluster, apis.apply(cluster), address, false));

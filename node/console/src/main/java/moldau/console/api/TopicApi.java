@@ -132,7 +132,7 @@ final class TopicApi {
         String name = call.part("topic");
         TopicView view = views.topics();
         MetadataResponse.Topic topic = cluster.admin().topic(name);
-        if (topic == null) throw new Refusal(404, "there is no topic " + name);
+        if (topic == null) throw new Refusal(404, "topic " + name + " does not exist");
         List<TopicPartition> all = cluster.admin().partitions(name);
         Map<TopicPartition, Long> starts = cluster.admin().offsets(all, Admin.EARLIEST);
         Map<TopicPartition, Long> ends = cluster.admin().offsets(all, Admin.LATEST);

@@ -73,18 +73,18 @@ final class TransactionApi {
         long offset = given.number("offset", -1);
         Admin admin = cluster.admin();
         if (!admin.partitions(partition.topic()).contains(partition)) {
-            throw new Refusal(404, "there is no partition " + partition);
+            throw new Refusal(404, "partition " + partition + " does not exist");
         }
         Holdup open = Holdup.in(admin, List.of(partition)).stream()
                 .filter(each -> each.producer().currentTxnStartOffset() == offset).findFirst()
                 .orElseThrow(() -> new Refusal(409, "no transaction is open at offset " + offset + " of " + partition
-                        + "; it may have ended by itself"));
+                        + "; it may have ended already"));
         Producer its = open.producer();
         if (open.coordinated() != null) {
             admin.transactions().terminate(open.coordinated().transaction().transactionalId());
         } else if (open.silentMs(System.currentTimeMillis()) < HANGING_MS) {
-            throw new Refusal(409, "its producer wrote in the last 15 minutes and may still commit; wait, or ask"
-                    + " somebody who may describe all transactional ids");
+            throw new Refusal(409, "the transaction's producer wrote in the last 15 minutes and may still commit; wait,"
+                    + " or ask a user who has the Describe permission on all transactional ids");
         } else {
             admin.transactions().abort(
                     partition, its.producerId(), (short) its.producerEpoch(), Math.max(0, its.coordinatorEpoch()));

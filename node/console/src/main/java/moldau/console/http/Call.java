@@ -94,9 +94,9 @@ public final class Call {
             long number = Long.parseLong(text.strip());
             if (number >= least && number <= most) return number;
         } catch (NumberFormatException e) {
-            throw new Refusal(400, name + " is no whole number: " + text);
+            throw new Refusal(400, name + " must be an integer, not " + text);
         }
-        throw new Refusal(400, name + " must be from " + least + " to " + most + ": " + text);
+        throw new Refusal(400, name + " must be from " + least + " to " + most + ", not " + text);
     }
 
     public String header(String name) {
@@ -155,7 +155,7 @@ public final class Call {
     }
 
     private static Refusal tooLarge() {
-        return new Refusal(413, "more than " + BODY_BYTES_MAX + " bytes");
+        return new Refusal(413, "the request body is larger than " + BODY_BYTES_MAX + " bytes");
     }
 
     public void json(Body body) throws IOException {

@@ -27,16 +27,16 @@ final class Gate {
     void admit(Routes.Callers callers, String method, String host, String origin, String given, String contentType) {
         if (callers == Routes.Callers.ANY_PAGE) return;
         if (hosts != null && !hosts.contains(withoutPort(host))) {
-            throw new Refusal(403, "this console does not answer as " + host);
+            throw new Refusal(403, "this console does not accept requests for the host name " + host);
         }
         if (method.equals("GET") || method.equals("HEAD")) return;
         if (origin != null && !origin.equals("http://" + host) && !origin.equals("https://" + host)) {
-            throw new Refusal(403, "a page of another site may change nothing here");
+            throw new Refusal(403, "cross-origin requests may not change anything");
         }
         if (callers == Routes.Callers.PROGRAMS) return;
-        if (!token.equals(given)) throw new Refusal(403, "this page is out of date: load it again");
+        if (!token.equals(given)) throw new Refusal(403, "this page is out of date: reload it");
         if (contentType == null || !contentType.startsWith("application/json")) {
-            throw new Refusal(415, "expected JSON");
+            throw new Refusal(415, "the Content-Type must be application/json");
         }
     }
 

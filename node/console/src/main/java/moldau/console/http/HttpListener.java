@@ -170,7 +170,7 @@ public final class HttpListener implements AutoCloseable {
         try {
             server.stop();
         } catch (Exception e) {
-            LOG.warn("The console did not stop in good order: {}", e.getMessage());
+            LOG.warn("The console did not shut down cleanly: {}", e.getMessage());
         }
     }
 
@@ -216,8 +216,8 @@ public final class HttpListener implements AutoCloseable {
                     case IOException _ -> { }
                     case IllegalArgumentException e -> call.refuse(400, e.getMessage());
                     default -> {
-                        LOG.warn("The console could not answer {}", call.path(), why);
-                        call.refuse(500, "the console could not answer: " + why.getMessage());
+                        LOG.warn("The console failed to handle {}", call.path(), why);
+                        call.refuse(500, "the console failed to handle the request: " + why.getMessage());
                     }
                 }
                 callback.succeeded();

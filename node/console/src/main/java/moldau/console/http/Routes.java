@@ -75,8 +75,8 @@ public final class Routes {
         String[] path = call.parts();
         Found found = find(call.method(), path);
         if (found != null) return found;
-        if (isKnown(path)) throw new Refusal(405, call.method() + " is not for " + call.path());
-        throw new Refusal(404, "there is nothing at " + call.path());
+        if (isKnown(path)) throw new Refusal(405, "the method " + call.method() + " is not allowed for " + call.path());
+        throw new Refusal(404, call.path() + " was not found");
     }
 
     private Found find(String method, String[] path) {

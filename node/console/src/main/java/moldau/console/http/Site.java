@@ -38,7 +38,7 @@ public final class Site implements Answerer {
         if (name.indexOf('.') < 0) name += ".html";
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         Kept file = type == null || !NAME.matcher(name).matches() ? null : file(name);
-        if (file == null) throw new Refusal(404, "there is no page " + call.path());
+        if (file == null) throw new Refusal(404, "the page " + call.path() + " was not found");
         // Checked each time, since a newer release has other files under the same names.
         call.with("ETag", file.tag).with("Cache-Control", "no-cache").with("Vary", "Accept-Encoding");
         if (file.tag.equals(call.header("If-None-Match"))) {

@@ -34,7 +34,7 @@ const OPERATIONS = {
 const PASSWORD_BYTES = 18;
 
 export const whoIs = (principal) =>
-  principal === 'User:*' ? 'Everybody' : principal.replace(/^User:/, '');
+  principal === 'User:*' ? 'All users' : principal.replace(/^User:/, '');
 export const deed = (rules) =>
   `${rules[0].permission === 'deny' ? 'may not' : 'may'} ` +
   rules
@@ -61,7 +61,7 @@ const yours = (principal, me) =>
   h(
     'div.loss',
     {},
-    h('p', {}, h('b', {}, 'This is about you, too.'), ' You may not be able to undo it.'),
+    h('p', {}, h('b', {}, 'This ACL also applies to you.'), ' You may not be able to undo it.'),
   );
 
 function shell(verb, rules) {
@@ -86,15 +86,15 @@ const ticked = (box) => [...box.querySelectorAll(':checked')].map((each) => each
 export function addRule(principal, known, me, done) {
   const who = input({
       value: principal.replace(/^User:(?!.*:)/, ''),
-      placeholder: 'alice, or * for everybody',
+      placeholder: 'alice, or * for all users',
     }),
     permission = choice([
-      ['allow', 'allows'],
-      ['deny', 'forbids, whatever others allow'],
+      ['allow', 'Allow'],
+      ['deny', 'Deny (overrides every allow ACL)'],
     ]),
     resource = choice(Object.keys(OPERATIONS)),
     called = input({ placeholder: 'orders, orders* or *' }),
-    host = input({ placeholder: 'anywhere' }),
+    host = input({ placeholder: 'any host' }),
     ticks = h('div.ticks', { role: 'group' });
   resource.oninput = () => {
     ticks.replaceChildren(...OPERATIONS[resource.value].map((each, i) => tick(each, i === 0)));
@@ -118,7 +118,7 @@ export function addRule(principal, known, me, done) {
     const denies = permission.value === 'deny';
     const isFirst = !known.some((each) => target(each) === target(rules[0]));
     const closes =
-      'It is the first rule about this: with allow.everyone.if.no.acl.found, it shuts out all others.';
+      'This is the resource’s first ACL. With allow.everyone.if.no.acl.found, all other users lose access.';
     return {
       shows: [
         sentence(rules),
@@ -127,18 +127,18 @@ export function addRule(principal, known, me, done) {
       ],
       shell: shell('grant', rules),
       risky: denies || (isFirst && called.disabled),
-      run: () => post('/api/rules', { rules }).then(() => `${counted(rules.length, 'rule')} added`),
+      run: () => post('/api/rules', { rules }).then(() => `${counted(rules.length, 'ACL')} added`),
     };
   }
   const fields = [
-    ['Who', who],
-    ['About', resource],
+    ['Principal', who],
+    ['Resource', resource],
     ['Name', called],
-    ['To', ticks],
-    ['From', host],
-    ['The rule', permission],
+    ['Operations', ticks],
+    ['Host', host],
+    ['Permission', permission],
   ];
-  change({ title: 'Add a rule', fields, act: 'Add', preview, done });
+  change({ title: 'Add an ACL', fields, act: 'Add', preview, done });
 }
 
 export function removeRules(same, me, done) {
@@ -155,11 +155,11 @@ export function removeRules(same, me, done) {
       shell: shell('revoke', rules),
       risky: true,
       run: () =>
-        post('/api/rules/delete', { rules }).then(() => `${counted(rules.length, 'rule')} removed`),
+        post('/api/rules/delete', { rules }).then(() => `${counted(rules.length, 'ACL')} removed`),
     };
   }
   change({
-    title: 'Remove this rule?',
+    title: 'Remove this ACL?',
     fields: same.length > 1 ? [['Remove', ticks]] : [],
     act: 'Remove',
     preview,
@@ -176,13 +176,13 @@ export function setPassword(known, users, done) {
     own = input({
       type: 'password',
       autocomplete: 'new-password',
-      placeholder: 'empty for a random one',
+      placeholder: 'leave empty for a random password',
     });
   function preview() {
     const name = known ?? who.value.trim(),
       password = own.value || random.replace(/[+/]/g, 'x');
     if (!name) return {};
-    if (!known && users.some((each) => each.name === name)) throw new Error('This user exists.');
+    if (!known && users.some((each) => each.name === name)) throw new Error('This user already exists.');
     return {
       shows: [
         !own.value && [
@@ -193,14 +193,14 @@ export function setPassword(known, users, done) {
           h(
             'div.loss',
             {},
-            h('p', {}, 'Clients that have the old password cannot connect any more.'),
+            h('p', {}, 'Clients that use the old password can no longer connect.'),
           ),
       ],
       risky: !!known,
       // A password that nobody chose has to be seen before it is gone.
       pauses: !own.value,
       run: () =>
-        post('/api/users', { name, password, replace: !!known }).then(() => `${name} can log in`),
+        post('/api/users', { name, password, replace: !!known }).then(() => `The password of ${name} is saved`),
     };
   }
   change({
@@ -215,18 +215,18 @@ export function setPassword(known, users, done) {
 export const removeUser = (name, rules, me, done) =>
   confirm({
     title: `Remove ${name}?`,
-    lead: 'This user cannot log in any more. Connections that are open stay.',
+    lead: 'This user can no longer authenticate. Open connections stay open.',
     shows: [
       rules > 0 &&
         h(
           'p.soft',
           {},
-          `${counted(rules, 'rule stays', 'rules stay')}, for whoever logs in by this name.`,
+          `${counted(rules, 'ACL remains', 'ACLs remain')} for any user with this name.`,
         ),
       yours(`User:${name}`, me),
     ],
     shell: moldau('user rm', name),
     act: 'Remove',
     done,
-    run: () => post('/api/users/delete', { name }).then(() => `${name} is gone`),
+    run: () => post('/api/users/delete', { name }).then(() => `User ${name} was removed`),
   });

@@ -36,7 +36,7 @@ function person(principal, rules) {
       { 'data-row': true, 'data-key': principal + key, onclick: () => removeRules(same, me, look) },
       h(`span.cut${same[0].permission === 'deny' ? '.bad' : ''}`, {}, deed(same)),
       h('span.cut', { title: target(same[0]) }, target(same[0])),
-      h('span.cut.faint.wide', {}, same[0].host === '*' ? 'from anywhere' : `from ${same[0].host}`),
+      h('span.cut.faint.wide', {}, same[0].host === '*' ? 'from any host' : `from ${same[0].host}`),
       h('span.faint.num.wide', {}, 'Remove…'),
     );
   return h(
@@ -50,17 +50,17 @@ function person(principal, rules) {
         'span.faint.cut.grow',
         {},
         user
-          ? `logs in by ${user.mechanisms.join(', ')}`
+          ? `authenticates with ${user.mechanisms.join(', ')}`
           : principal === 'User:*'
             ? ''
-            : 'has no password here',
+            : 'has no SCRAM password',
       ),
-      found.obeyed && button('Add rule…', () => addRule(principal, found.rules, me, look)),
+      found.obeyed && button('Add ACL…', () => addRule(principal, found.rules, me, look)),
       user && button('New password…', () => setPassword(user.name, found.users, look)),
       user && button('Remove…', () => removeUser(user.name, rules.length, me, look), '.risk'),
     ),
     [...lines(rules)].sort(([a], [b]) => (a < b ? -1 : 1)).map(line),
-    !rules.length && found.obeyed && h('p.faint', {}, 'No rule names this user.'),
+    !rules.length && found.obeyed && h('p.faint', {}, 'This user has no ACLs.'),
   );
 }
 
@@ -72,8 +72,8 @@ function draw() {
     return redraw(
       $('people'),
       state({
-        title: 'You may not see users and rules',
-        text: 'That takes the right to describe the cluster.',
+        title: 'You are not authorized to see users and ACLs',
+        text: 'You need the Describe permission on the cluster.',
       }),
     );
   const word = $('q').value.trim().toLowerCase();
@@ -90,22 +90,22 @@ function draw() {
       h(
         'p.caveat',
         {},
-        h('b', {}, 'Everybody may do everything.'),
-        ' Rules count once the nodes are started with authorizer.class.name.',
+        h('b', {}, 'ACLs are off.'),
+        ' Every user may do everything until you set authorizer.class.name on every node.',
       ),
     some.slice(0, SHOWN_MAX).map(([who, its]) => person(who, its)),
     some.length > SHOWN_MAX &&
-      h('p.pad.faint', {}, `${some.length - SHOWN_MAX} more; the filter finds them.`),
+      h('p.pad.faint', {}, `${some.length - SHOWN_MAX} more. Use the filter to find them.`),
     !some.length &&
       state(
         word
           ? {
-              title: `Nothing mentions “${$('q').value}”`,
-              text: 'The filter looks at who a rule names, and what it is about.',
+              title: `Nothing matches “${$('q').value}”`,
+              text: 'The filter searches the principals and resources of ACLs.',
             }
           : {
-              title: 'No users and no rules',
-              text: 'Users log in with a password where a listener asks for SCRAM. Rules say what they may do.',
+              title: 'No users and no ACLs',
+              text: 'Users authenticate with a password on listeners that use SCRAM. ACLs define their permissions.',
             },
       ),
   );

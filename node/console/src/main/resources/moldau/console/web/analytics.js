@@ -87,7 +87,7 @@ function drawNodes() {
   };
   $('nodes').hidden = !it.nodes.length;
   $('note').hidden = !it.nodes.length;
-  $('note').textContent = it.nodes.length ? 'Stop a node: the counts go on.' : '';
+  $('note').textContent = it.nodes.length ? 'Stop a node, and the counting continues.' : '';
   redraw(
     $('nodes'),
     ...it.nodes.map((node) =>
@@ -118,14 +118,14 @@ function drawLedger(it) {
     twice = Math.max(0, it.counted - it.sent);
   const way = Math.max(0, it.sent - it.counted - lost);
   $('claim').textContent = lost
-    ? 'Something is missing'
+    ? 'Some page views are missing'
     : twice
-      ? 'Something was counted twice'
+      ? 'Some page views were counted twice'
       : 'Nothing gets lost';
   const rows = [
     [fmt.int(it.sent), 'page views sent'],
     [`− ${fmt.int(it.counted)}`, 'counted'],
-    [`− ${fmt.int(way)}`, 'on the way'],
+    [`− ${fmt.int(way)}`, 'in flight'],
   ];
   put(
     $('ledger'),

@@ -25,7 +25,7 @@ async function ask(path, options, patienceMs, read = (response) => response.json
     response = await fetch(path, { ...options, signal: AbortSignal.timeout(patienceMs) });
     if (response.ok) return await read(response);
   } catch (cause) {
-    throw new Error('The node does not answer', { cause });
+    throw new Error('The node is not responding', { cause });
   }
   // The session is over: whoever comes back sees this page again.
   if (response.status === 401)
@@ -46,7 +46,7 @@ export async function post(path, body) {
 
 /** What to say of a change that failed. */
 export const whyNot = (fault) =>
-  fault.status ? fault.message : 'The node did not answer: it may or may not be done.';
+  fault.status ? fault.message : 'The node did not respond. The change may or may not have been applied.';
 
 /**
  * Asks again and again while the page is looked at; a hidden tab does no work. `draw` is given each

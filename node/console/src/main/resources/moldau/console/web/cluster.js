@@ -12,14 +12,14 @@ const MISSING_SHOWN = 8;
 const NODE_COLUMNS = [
   ['Node', ''],
   ['Address', '.wide.roomy'],
-  ['Zone', '.wide.roomy'],
-  ['Leads', '.num'],
-  ['Copies', '.num.wide'],
-  ['Missing', '.num.wide'],
+  ['Rack', '.wide.roomy'],
+  ['Leaders', '.num'],
+  ['Replicas', '.num.wide'],
+  ['Out of sync', '.num.wide'],
   ['Disk', ''],
   ['', '.num'],
 ];
-const whose = h('select.btn', { 'aria-label': 'Whose settings', hidden: true });
+const whose = h('select.btn', { 'aria-label': 'Broker whose settings are shown', hidden: true });
 
 frame('cluster');
 
@@ -31,7 +31,7 @@ function node(it, quorum) {
     [
       h('b', {}, fmt.int(it.id)),
       it.up
-        ? h('span.faint.sub', {}, quorum?.leader === it.id ? 'leads the quorum' : '')
+        ? h('span.faint.sub', {}, quorum?.leader === it.id ? 'active controller' : '')
         : h('span.bad.sub', {}, 'down'),
     ],
     h('span.mono', {}, it.address),
@@ -59,15 +59,15 @@ function voter(it, quorum) {
   const isLeader = it.id === quorum.leader;
   const heard =
     it.fetchedAt > 0
-      ? `, last asked ${fmt.span(Math.max(0, Date.now() - it.fetchedAt) / 1000)} ago`
+      ? `, last fetch ${fmt.span(Math.max(0, Date.now() - it.fetchedAt) / 1000)} ago`
       : '';
   const said = isLeader
     ? 'leads'
     : it.silent
-      ? `does not answer${heard}`
+      ? `not responding${heard}`
       : it.lacks
-        ? `lacks ${fmt.int(it.lacks)} records${heard}`
-        : `has everything${heard}`;
+        ? `${fmt.int(it.lacks)} records behind${heard}`
+        : `caught up${heard}`;
   return h(
     'div.lv',
     {},
@@ -98,7 +98,7 @@ function missing(it) {
       ),
     ),
     ...(rest > 0 ? [h('button.more.link', { onclick: more }, `${rest} more`)] : []),
-    ...(it.missing.length ? [] : [h('p.faint', {}, 'None: every copy is complete.')]),
+    ...(it.missing.length ? [] : [h('p.faint', {}, 'None. All replicas are in sync.')]),
   );
 }
 
@@ -119,7 +119,7 @@ function told(it) {
   $('epoch').textContent = quorum ? `epoch ${fmt.int(quorum.epoch)}, led by node ${quorum.leader}` : '';
   put(
     $('quorum'),
-    quorum ? quorum.voters.map((each) => voter(each, quorum)) : h('p.faint', {}, 'Not known.'),
+    quorum ? quorum.voters.map((each) => voter(each, quorum)) : h('p.faint', {}, 'Unknown.'),
   );
   missing(it);
   offer(it.nodes);
@@ -128,7 +128,7 @@ function told(it) {
 function offer(nodes) {
   for (const [id, open] of Object.entries({ balance, drain })) {
     $(id).disabled = nodes.length < 2;
-    $(id).title = nodes.length < 2 ? 'That takes a second broker' : '';
+    $(id).title = nodes.length < 2 ? 'This needs at least two brokers' : '';
     $(id).onclick = () => open(nodes, lookAtMoves);
   }
   const up = nodes.filter((each) => each.up).map((each) => `${each.id}`);

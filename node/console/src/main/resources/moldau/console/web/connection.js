@@ -21,8 +21,8 @@ function draw() {
     h(
       'span',
       {},
-      h('b', {}, isLost ? 'No connection.' : 'Not shown.'),
-      ` ${fault.status ? fault.message : 'The node does not answer'}; trying again.`,
+      h('b', {}, isLost ? 'No connection.' : 'Could not load this page.'),
+      ` ${fault.status ? fault.message.replace(/\.$/, '') : 'The node is not responding'}; trying again.`,
       since < Infinity && ` What you see is from ${fmt.clock(since)}.`,
     ),
   );

@@ -35,7 +35,7 @@ export function reset(g, running, done) {
     return ++previews;
   };
   const planned = async () => {
-    if (way === 'Time' && !asked().at) throw new Error('Write the time as 2026-11-01 03:00.');
+    if (way === 'Time' && !asked().at) throw new Error('Enter a time such as 2026-11-01 03:00.');
     return (await post(path, { ...asked(), dry: true })).partitions;
   };
   const preview = async () => {
@@ -52,7 +52,7 @@ export function reset(g, running, done) {
     box.close();
     try {
       await post(path, asked());
-      say(`${g.name} goes on there`);
+      say(`The offsets of ${g.name} were reset`);
       done();
     } catch (fault) {
       say(whyNot(fault), 8000);
@@ -86,7 +86,7 @@ export function reset(g, running, done) {
     const sum = rows.reduce((all, p) => all + difference(p), 0n);
     const effect =
       wrong ||
-      (!rows.length && 'Looking…') ||
+      (!rows.length && 'Loading…') ||
       (sum < 0n
         ? `${counted(Number(-sum), 'record')} will be read a second time.`
         : sum > 0n
@@ -104,11 +104,11 @@ export function reset(g, running, done) {
       );
     put(
       box,
-      h('h2', { id: 'reset-h' }, `Where should ${g.name} go on reading?`),
+      h('h2', { id: 'reset-h' }, `Reset the offsets of ${g.name}`),
       h(
         'div.row.wrap',
         {},
-        h('div.seg', { role: 'group', 'aria-label': 'New place' }, Object.keys(ways).map(choice)),
+        h('div.seg', { role: 'group', 'aria-label': 'New offset' }, Object.keys(ways).map(choice)),
         way === 'Time' && h('label.field', {}, h('span.sr', {}, 'Time,'), time, zoneName),
         way === 'By records' && h('label.field', {}, h('span.sr', {}, 'Records'), count),
       ),
@@ -118,7 +118,7 @@ export function reset(g, running, done) {
         h(
           'div.tr.th',
           {},
-          ['Partition', 'Now', 'Then', 'Difference'].map((text, i) =>
+          ['Partition', 'Current', 'New', 'Difference'].map((text, i) =>
             h(`span${i ? '.num' : ''}`, {}, text),
           ),
         ),
@@ -142,18 +142,18 @@ export function reset(g, running, done) {
         h(
           'p.warn',
           {},
-          `${running} ${running === 1 ? 'member is' : 'members are'} running. Stop them first: offsets can only be moved while nobody reads.`,
+          `${running} ${running === 1 ? 'member is' : 'members are'} running. Stop the group first: offsets can be reset only while it has no active members.`,
         ),
       h(
         'div.row',
         {},
         h('button.link', { onclick: () => copy(command(), 'Command copied') }, 'Copy as command'),
         h('span.grow'),
-        h('button.btn', { onclick: () => box.close() }, 'Leave as is'),
+        h('button.btn', { onclick: () => box.close() }, 'Cancel'),
         h(
           'button.btn.main-act',
           { disabled: running > 0 || !rows.length, onclick: move },
-          `Move ${rows.length} ${rows.length === 1 ? 'partition' : 'partitions'}`,
+          `Reset ${rows.length} ${rows.length === 1 ? 'partition' : 'partitions'}`,
         ),
       ),
     );

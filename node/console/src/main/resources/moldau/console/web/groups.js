@@ -94,7 +94,7 @@ function choose(group) {
 
 const chart = h('div.chart');
 const drawChart = lineChart(chart, range, {
-  label: 'Behind, by time',
+  label: 'Consumer lag in time',
   format: behind,
   floor: NOISE_MS,
   isTime: true,
@@ -124,26 +124,26 @@ const loses = (g) =>
   g.leftMs < 0 || g.leftMs > SOON_MS
     ? ''
     : g.leftMs === 0
-      ? ' Retention may delete what it has not read at any moment.'
-      : ` In ${behind(g.leftMs)} retention begins to delete what it has not read.`;
+      ? ' Retention may delete its unread records at any moment.'
+      : ` In ${behind(g.leftMs)} retention starts to delete its unread records.`;
 
 function why(g) {
   // Until its members are known, its state tells whether it has any.
   const members = detail?.members.length ?? (g.state === 'Empty' ? 0 : 1);
   if (g.behindMs < 0 && (members || !g.records))
-    return ['Not known.', 'How far it is behind cannot be measured just now.'];
-  if (g.records && !members) return ['Nobody is reading.', `${fmt.int(g.records)} records wait.`];
-  if (!members) return ['Nobody is reading.', 'It has read everything there is.'];
+    return ['Unknown.', 'The consumer lag cannot be measured at the moment.'];
+  if (g.records && !members) return ['No active members.', `The lag is ${fmt.int(g.records)} records.`];
+  if (!members) return ['No active members.', 'The group has consumed all records.'];
   if (g.state !== 'Stable')
-    return ['Sharing its partitions anew.', 'Its members go on reading what they keep.'];
+    return ['Rebalancing.', 'Members continue to read the partitions that they keep.'];
   if (g.behindMs > LATE_MS)
     return [
-      'Behind.',
-      `The oldest record that it has not read was written ${behind(g.behindMs)} ago.`,
+      'Lagging.',
+      `The oldest unread record was written ${behind(g.behindMs)} ago.`,
     ];
   return [
-    'Keeps up.',
-    `It reads ${g.topics.join(' and ')} ${behind(Math.max(0, g.behindMs))} after it was written.`,
+    'Keeping up.',
+    `The group reads records of ${g.topics.join(' and ')} ${behind(Math.max(0, g.behindMs))} after they are written.`,
   ];
 }
 
@@ -176,7 +176,7 @@ function partitions(topic, parts) {
 function members(all) {
   const heads = [
     ['Client', ''],
-    ['From', '.wide'],
+    ['Host', '.wide'],
     ['Member', '.wide'],
     ['Partitions', '.num'],
   ];
@@ -258,7 +258,7 @@ function draw() {
         h(
           'header',
           {},
-          h('h2', {}, 'Behind, by time'),
+          h('h2', {}, 'Consumer lag in time'),
           h('span.faint.grow', {}, `${fmt.int(g.records)} records now`),
           range.picker,
         ),
@@ -300,9 +300,9 @@ function told(found) {
         'div',
         { id: 'empty' },
         state({
-          title: 'Nobody reads yet',
-          text: 'A group appears here when its first member joins. You will see how far behind it is, in seconds.',
-          commands: [['Start one', moldau('consume', 'clicks', '--group', 'first-group')]],
+          title: 'No consumer groups yet',
+          text: 'A group appears here when its first member joins. You will then see its consumer lag in seconds.',
+          commands: [['Start a consumer', moldau('consume', 'clicks', '--group', 'first-group')]],
         }),
       ),
     );

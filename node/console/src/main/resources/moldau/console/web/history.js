@@ -31,17 +31,17 @@ const CHARTS = {
     TRAFFIC,
     RECORDS,
     {
-      label: '99 of 100 are faster than',
+      label: 'Request latency, 99th percentile',
       format: fmt.millis,
       lines: { writeMs: 'writes', readMs: 'reads' },
       // Without requests there is no time, though the node has measured.
       measured: 'recordsIn',
     },
-    { label: 'The group that is furthest behind', ...BEHIND },
+    { label: 'Highest consumer lag', ...BEHIND },
     { label: 'Size of logs', ...BYTES, lines: { bytes: 'size' } },
-    { label: 'Free on the fullest disk', ...BYTES, lines: { diskFree: 'free' } },
+    { label: 'Free space on the fullest disk', ...BYTES, lines: { diskFree: 'free' } },
     {
-      label: 'Partitions that miss a copy',
+      label: 'Under-replicated partitions',
       format: fmt.int,
       floor: 2,
       lines: { missing: 'partitions' },
@@ -49,8 +49,8 @@ const CHARTS = {
   ],
   topic: [TRAFFIC, RECORDS, { label: 'Size', ...BYTES, lines: { bytes: 'size' } }],
   group: [
-    { label: 'Behind, by time', ...BEHIND },
-    { label: 'Behind, by records', format: fmt.int, floor: 10, lines: { lag: 'to read' } },
+    { label: 'Consumer lag in time', ...BEHIND },
+    { label: 'Consumer lag in records', format: fmt.int, floor: 10, lines: { lag: 'to read' } },
     { label: 'Records read', ...PER_SECOND, lines: { recordsRead: 'read' } },
   ],
 }[kind];
@@ -105,21 +105,21 @@ function whose() {
   if (!course) return;
   const view =
     kind === 'group'
-      ? `As node ${course.node} saw it.`
-      : `As node ${course.node} saw it: traffic and sizes are those of this node, and each of the others keeps its own.`;
+      ? `Recorded by node ${course.node}.`
+      : `Recorded by node ${course.node}. Traffic and sizes cover this node only; each node keeps its own history.`;
   const isEmpty = CHARTS.every((chart) =>
     Object.keys(chart.lines).every((key) => course[key].every((v) => v < 0)),
   );
   const why =
     kind === 'node'
       ? 'the node was not running'
-      : `the node was not running, or the ${kind} was not ${kind === 'topic' ? 'on it' : 'there'} or among its busiest`;
+      : `the node was not running, or the ${kind} ${kind === 'topic' ? 'was not on this node' : 'did not exist'} or was not among the busiest`;
   put(
     $('whose'),
     isAlone === false && h('b', {}, `${view} `),
     isEmpty
-      ? `Nothing is known of this time: ${why}.`
-      : `A point is ${time(course.stepMs)}: the mean of rates, the worst of the rest. Drag or click to zoom.`,
+      ? `There is no data for this period: ${why}.`
+      : `Each point covers ${time(course.stepMs)}. Rates are averages; other values are the worst in that time. Drag or click to zoom.`,
   );
 }
 
@@ -164,7 +164,7 @@ function lists(all) {
   table(
     $('groups'),
     'group',
-    ['Name', 'Records', 'Behind'],
+    ['Name', 'Lag in records', 'Lag in time'],
     all.groups,
     (g) => [
       num(g.lag < 0 ? '–' : fmt.int(g.lag)),
@@ -179,7 +179,7 @@ $('at').onkeydown = (e) => {
   if (e.key !== 'Enter') return;
   const at = readTime($('at').value);
   if (!(at <= Date.now()))
-    return say(`Write a time that is past, in ${zoneName}: 03:00, or 2026-11-01 03:00`);
+    return say(`Enter a time in the past, in ${zoneName}: 03:00, or 2026-11-01 03:00`);
   $('at').blur();
   range.zoom(at - AROUND_MS, at + AROUND_MS);
 };

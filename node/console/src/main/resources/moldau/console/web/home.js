@@ -65,18 +65,18 @@ function health(it) {
     );
   if (it.missing)
     said.push(
-      link(many(it.missing, 'partition misses', 'partitions miss') + ' a copy', 'cluster', 'hot'),
+      link(many(it.missing, 'partition is', 'partitions are') + ' under-replicated', 'cluster', 'hot'),
     );
   for (const { title, href, tone } of warned.slice(0, HEADLINE_WARNINGS))
     said.push(link(title[0].toLowerCase() + title.slice(1), href, tone));
-  if (warned.length > HEADLINE_WARNINGS) said.push('more is worth a look');
+  if (warned.length > HEADLINE_WARNINGS) said.push('there are more warnings');
   else if (late.length)
     said.push([
       link(late[0].name, toGroup(late[0].name), 'warn'),
       ` is ${fmt.span(late[0].behindMs / 1000)} behind`,
     ]);
   if (said.length === 1)
-    return [said[0], it.groups && !it.unmeasured ? ', and every group keeps up.' : '.'];
+    return [said[0], it.groups && !it.unmeasured ? ', and every group is keeping up.' : '.'];
   return said
     .flatMap((each, i) => [i === 0 ? '' : i === said.length - 1 ? ', and ' : ', ', each])
     .concat('.');
@@ -93,26 +93,26 @@ function figures(it) {
   const all = [
     lately.length && isAlone
       ? ['Written', `${fmt.bytes(Math.round(mean('bytesIn')))}/s`, `${fmt.rate(rate)} records/s`]
-      : ['Written', `${fmt.rate(rate)} /s`, 'records, over ten seconds'],
+      : ['Written', `${fmt.rate(rate)} /s`, 'records, ten-second average'],
     lately.length && ['Read', `${fmt.bytes(Math.round(mean('bytesOut')))}/s`, `by clients${here}`],
     pulse.writeMs >= 0 && [
-      'A write takes',
+      'Produce latency',
       fmt.millis(pulse.writeMs),
-      `99 of 100 are faster${here}`,
+      `99th percentile${here}`,
     ],
     !lately.length && [
       'Topics',
       fmt.int(it.topics),
-      it.missing ? `${fmt.int(it.missing)} partitions miss a copy` : 'every copy is complete',
+      it.missing ? `${fmt.int(it.missing)} under-replicated partitions` : 'all replicas are in sync',
     ],
     [
-      'Furthest behind',
-      late ? fmt.span(worst.behindMs / 1000) : it.unmeasured ? '–' : 'nobody',
+      'Highest lag',
+      late ? fmt.span(worst.behindMs / 1000) : it.unmeasured ? '–' : 'none',
       late
         ? worst.name
         : it.unmeasured
-          ? 'not known just now'
-          : `of ${many(it.groups, 'group', 'groups')}`,
+          ? 'unknown at the moment'
+          : `in ${many(it.groups, 'group', 'groups')}`,
       late && worst.behindMs > LATE_MS && 'warn',
     ],
     it.brokers < it.brokersInAll
@@ -210,20 +210,20 @@ function drawFlow() {
 function look(it) {
   const found = [];
   if (it.down.length)
-    found.push(['bad', areDown(it), 'The cluster has not heard from there.', 'cluster', '']);
+    found.push(['bad', areDown(it), 'The controller receives no heartbeats from a node that is down.', 'cluster', '']);
   if (it.leaderless)
     found.push([
       'bad',
       `${many(it.leaderless, 'partition has', 'partitions have')} no leader`,
-      'Nothing can be written there or read until a broker that has a complete copy is back.',
+      'Clients cannot produce to or consume from a partition until one of its in-sync replicas is back.',
       'cluster',
       '',
     ]);
   if (it.missing)
     found.push([
       'hot',
-      `${many(it.missing, 'partition misses', 'partitions miss')} a copy`,
-      'A broker is away or fetches what it missed. Writes go on where enough copies are complete.',
+      `${many(it.missing, 'partition is', 'partitions are')} under-replicated`,
+      'A broker is down or is catching up. Writes continue on partitions that have enough in-sync replicas.',
       'cluster',
       '',
     ]);
@@ -233,7 +233,7 @@ function look(it) {
     found.push([
       'warn',
       `${g.name} is behind`,
-      `${many(g.records, 'record waits', 'records wait')} to be read.${g.state === 'Empty' ? ' Nobody is reading.' : ''}`,
+      `The lag is ${many(g.records, 'record', 'records')}.${g.state === 'Empty' ? ' The group has no active members.' : ''}`,
       toGroup(g.name),
       fmt.span(g.behindMs / 1000),
     ]);
@@ -259,7 +259,7 @@ function look(it) {
             h('p.soft', {}, why),
           ),
         )
-      : [h('p.faint.pad', {}, 'Nothing. This list is short on good days.')]),
+      : [h('p.faint.pad', {}, 'There are no warnings.')]),
   );
 }
 
@@ -281,7 +281,7 @@ function busiest({ topics }) {
             h('span.v', {}, fmt.rate(t.rate)),
           ),
         )
-      : [h('p.faint.pad', {}, isKnown ? 'Nothing is being written just now.' : 'Measuring…')]),
+      : [h('p.faint.pad', {}, isKnown ? 'No records are being written at the moment.' : 'Measuring…')]),
   );
 }
 
@@ -291,11 +291,11 @@ function firstRun() {
     state({
       level: 'h1',
       title: 'The broker is running. Nothing has been written yet.',
-      text: 'Each line below can be copied; every Kafka client works as it is.',
+      text: 'Copy a command below to get started. Every Kafka client works unchanged.',
       commands: [
         ['Create a topic', moldau('topic create', 'clicks')],
         ['Write a record', `echo hello | ${moldau('produce', 'clicks')}`],
-        ['Read it again', moldau('consume', 'clicks', '--from-beginning')],
+        ['Read it back', moldau('consume', 'clicks', '--from-beginning')],
         ['With your tools', script('kafka-console-producer.sh', '--topic', 'clicks')],
       ],
     }),

@@ -43,11 +43,11 @@ async function enter(e) {
 
 $('main').append(
   h('div.brand', {}, mark(), 'Moldau'),
-  h('h1', {}, 'Who is looking?'),
+  h('h1', {}, 'Log in to the web console'),
   h(
     'p.soft',
     {},
-    'This node lets in its users only. What you see and may do here is what you may do with any Kafka client.',
+    'Use your Kafka user name and password. You have the same permissions here as with any Kafka client.',
   ),
   h(
     'form',

@@ -70,12 +70,12 @@ try {
     state({
       title: fault.message,
       text: isMissing
-        ? 'It may have been deleted, or never made.'
-        : 'Load the page again to try once more.',
+        ? 'The topic may have been deleted, or was never created.'
+        : 'Reload the page to try again.',
       act: h('a.btn', { href: 'topics' }, 'All topics'),
       commands:
         isMissing && /^[\w.-]{1,249}$/.test(topic)
-          ? [['Make it', moldau('topic create', topic)]]
+          ? [['Create it', moldau('topic create', topic)]]
           : [],
     }),
   );

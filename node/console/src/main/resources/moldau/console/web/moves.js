@@ -14,7 +14,7 @@ async function planned(wish, shell) {
   const most = Math.max(1, ...plan.loads.map((each) => each.replicasThen));
   const loses = plan.changes.some((each) => each.to.length < each.from.length);
   const copied = plan.copies
-    ? `${counted(plan.copies, 'copy is', 'copies are')} made${plan.bytes < 0 ? '' : `, ${fmt.bytes(plan.bytes)}`}`
+    ? `${counted(plan.copies, 'replica is', 'replicas are')} copied${plan.bytes < 0 ? '' : `, ${fmt.bytes(plan.bytes)}`}`
     : 'nothing is copied';
   const pair = (now, then) =>
     now === then ? h('span.soft', {}, fmt.int(now)) : shift(fmt.int(now), fmt.int(then));
@@ -39,7 +39,7 @@ async function planned(wish, shell) {
           h(
             'div.lv.load.faint.heads',
             {},
-            ['', 'Copies', 'Leads'].map((text) => h('span', {}, text)),
+            ['', 'Replicas', 'Leaders'].map((text) => h('span', {}, text)),
           ),
           plan.loads.map(load),
           h('div.lv.faint.heads', {}, h('span', {}, 'Partition'), h('span.v', {}, 'Brokers')),
@@ -59,25 +59,25 @@ async function planned(wish, shell) {
           ),
         ]
       : h('p.faint', {}, 'Nothing would move.'),
-    note(plan.leaderless, 'cannot move without a leader to copy from.'),
-    note(plan.moving, 'on the move already will be left alone.'),
-    note(plan.stays, 'will keep a copy on this broker.'),
-    loses && h('div.loss', {}, h('p', {}, 'Fewer copies remain; the others are deleted.')),
+    note(plan.leaderless, 'cannot be reassigned without a leader.'),
+    note(plan.moving, 'with a reassignment in progress will be skipped.'),
+    note(plan.stays, 'will keep a replica on this broker.'),
+    loses && h('div.loss', {}, h('p', {}, 'The replication factor decreases, and the removed replicas are deleted.')),
   ];
   const run = () =>
     post('/api/moves', { ...wish, seen: plan.seen }).then(
-      () => `${counted(plan.inAll, 'partition')} on the way`,
+      () => `Reassigning ${counted(plan.inAll, 'partition')}`,
     );
   return { shows, shell, risky: loses, run: plan.inAll > 0 && run };
 }
 
 export function balance(nodes, done) {
   const counts = nodes.filter((each) => each.up).map((_, i) => [`${i + 1}`, `at least ${i + 1}`]);
-  const copies = choice([['', 'as many as each partition has'], ...counts.slice(1)]);
+  const copies = choice([['', 'keep the replication factor'], ...counts.slice(1)]);
   change({
     title: 'Balance the brokers',
-    lead: 'Evens out how many partitions each broker holds and leads. Clients go on meanwhile.',
-    fields: [['Copies', copies]],
+    lead: 'Spreads replicas and leaders evenly over the brokers. Clients keep working during the reassignment.',
+    fields: [['Replicas', copies]],
     act: 'Move',
     isWide: true,
     done,
@@ -95,7 +95,7 @@ export function drain(nodes, done) {
   );
   change({
     title: 'Drain a broker',
-    lead: 'Moves its copies to the other brokers, so that it can be taken away.',
+    lead: 'Reassigns the broker’s replicas to the other brokers, so that you can decommission it.',
     fields: [['Broker', broker]],
     act: 'Move',
     isWide: true,
@@ -108,15 +108,15 @@ export function drain(nodes, done) {
 export function movePartition(topic, { id, replicas }, done) {
   const to = input({ value: brokers(replicas) });
   change({
-    title: `Move ${topic}-${id}`,
-    lead: 'Name the brokers that are to hold it. The first leads whenever it can.',
+    title: `Reassign ${topic}-${id}`,
+    lead: 'List the brokers for the partition’s replicas. The first broker is the preferred leader.',
     fields: [['Brokers', to]],
     act: 'Move',
     isWide: true,
     done,
     preview() {
       if (!/^[\s,]*\d[\d\s,]*$/.test(to.value))
-        throw new Error('Numbers of brokers, such as 2, 3, 1.');
+        throw new Error('Enter broker ids, such as 2, 3, 1.');
       return planned({ what: 'partition', topic, partition: id, to: to.value.match(/\d+/g) });
     },
   });
@@ -128,7 +128,7 @@ export function addPartitions(topic, now, done) {
   async function preview() {
     const then = Number(count.value);
     if (!Number.isInteger(then) || then <= now)
-      throw new Error(`A whole number above ${fmt.int(now)}.`);
+      throw new Error(`Enter a whole number above ${fmt.int(now)}.`);
     await post(path, { count: then, dry: true });
     return {
       shows: [
@@ -136,11 +136,11 @@ export function addPartitions(topic, now, done) {
         h(
           'div.loss',
           {},
-          h('p', {}, h('b', {}, 'Partitions cannot be taken away again.')),
+          h('p', {}, h('b', {}, 'Partitions cannot be removed later.')),
           h(
             'p.soft',
             {},
-            'Keys will go to other partitions than before, so a reader may get a new' +
+            'Keys will go to other partitions than before, so a consumer may get a new' +
               ' record of a key before an old one.',
           ),
         ),
@@ -154,7 +154,7 @@ export function addPartitions(topic, now, done) {
   }
   change({
     title: `More partitions for ${topic}`,
-    fields: [['In all', count]],
+    fields: [['Total', count]],
     act: 'Add',
     preview,
     done,
@@ -165,18 +165,18 @@ export function addPartitions(topic, now, done) {
 export function watchMoves(box) {
   const cancel = (n) =>
     confirm({
-      title: 'Call off all moves?',
-      lead: `Partitions that are still on their way (${fmt.int(n)}) stay where they were;` +
-        ` what was copied of them is deleted.`,
-      act: 'Call off',
+      title: 'Cancel all reassignments?',
+      lead: `The partitions that are being reassigned (${fmt.int(n)}) keep their original replicas;` +
+        ` the data that was already copied is deleted.`,
+      act: 'Cancel reassignments',
       done: look,
-      run: () => post('/api/moves/cancel', {}).then(() => 'The moves are called off'),
+      run: () => post('/api/moves/cancel', {}).then(() => 'The reassignments were cancelled'),
     });
   const elect = () =>
     change({
-      title: 'Let the preferred brokers lead?',
-      lead: 'The first broker of each partition takes over, if its copy is complete. Clients follow by themselves.',
-      act: 'Hand over',
+      title: 'Elect the preferred leaders?',
+      lead: 'The first replica of each partition becomes its leader if that replica is in sync. Clients follow automatically.',
+      act: 'Elect leaders',
       done: look,
       preview: () => ({
         shell: script(
@@ -185,7 +185,7 @@ export function watchMoves(box) {
           'preferred',
           '--all-topic-partitions',
         ),
-        run: () => post('/api/moves/elect', {}).then(() => 'The preferred brokers lead'),
+        run: () => post('/api/moves/elect', {}).then(() => 'The preferred leaders were elected'),
       }),
     });
   const row = (each) =>
@@ -211,16 +211,16 @@ export function watchMoves(box) {
     redraw(
       box,
       denied
-        ? h('p.faint', {}, 'You may not see them.')
+        ? h('p.faint', {}, 'You are not authorized to see reassignments.')
         : inAll
           ? [
               h('div.few', {}, moves.map(row)),
-              offer(`${counted(inAll, 'partition')} to go.`, 'Call off…', () => cancel(inAll)),
+              offer(`${counted(inAll, 'partition')} remaining.`, 'Cancel all…', () => cancel(inAll)),
             ]
           : [
-              h('p.faint', {}, 'None is on its way.'),
+              h('p.faint', {}, 'No reassignment is in progress.'),
               misled > 0 &&
-                offer(`${counted(misled, 'partition')} led by a stand-in.`, 'Hand over…', elect),
+                offer(`${counted(misled, 'partition')} not led by the preferred leader.`, 'Elect leaders…', elect),
             ],
     ),
   );

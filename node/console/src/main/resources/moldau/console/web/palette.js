@@ -12,7 +12,7 @@ const PAGES = [
   ['groups', 'Groups', 'groups'],
   ['registry', 'Schemas', 'registry'],
   ['cluster', 'Cluster', 'cluster'],
-  ['access', 'Access: users and rules', 'access'],
+  ['access', 'Access: users and ACLs', 'access'],
 ];
 
 const SOURCES = ['summary', 'topics', 'groups', 'settings'];
@@ -20,10 +20,10 @@ const SOURCES = ['summary', 'topics', 'groups', 'settings'];
 /** What can be found now: pages and actions always, the rest as far as the cluster has answered. */
 function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
   const things = [
-    { kind: 'Do', icon: 'plus', text: 'Create a topic', href: 'topics?new=1' },
-    { kind: 'Do', icon: 'moon', text: 'Switch light and dark', also: 'theme', act: flipTheme },
+    { kind: 'Actions', icon: 'plus', text: 'Create a topic', href: 'topics?new=1' },
+    { kind: 'Actions', icon: 'moon', text: 'Switch between light and dark mode', also: 'theme', act: flipTheme },
     {
-      kind: 'Do',
+      kind: 'Actions',
       icon: 'history',
       text: `Show times in ${isLocal ? 'UTC' : 'local time'}`,
       also: 'zone',
@@ -32,9 +32,9 @@ function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
   ];
   if (summary.bootstrap)
     things.push({
-      kind: 'Do',
+      kind: 'Actions',
       icon: 'copy',
-      text: 'Copy the address for clients',
+      text: 'Copy the bootstrap server address',
       right: summary.bootstrap,
       act: () => copy(summary.bootstrap),
     });
@@ -113,7 +113,7 @@ export function openPalette() {
       .filter((t) => !word || `${t.text} ${t.also ?? ''}`.toLowerCase().includes(word))
       .sort((a, b) => score(a) - score(b))
       .slice(0, 40);
-    if (!word) found = ['Recent', 'Do'].flatMap((k) => found.filter((t) => t.kind === k));
+    if (!word) found = ['Recent', 'Actions'].flatMap((k) => found.filter((t) => t.kind === k));
     else
       found = [...new Set(found.map((t) => t.kind))]
         .filter((k) => k !== 'Recent')
@@ -146,10 +146,10 @@ export function openPalette() {
       }),
     );
     const none = awaited
-      ? 'Looking…'
+      ? 'Searching…'
       : isWhole
-        ? `Nothing is called “${ask.value}” on this cluster`
-        : 'Nothing found, but the cluster has not told all that it has';
+        ? `Nothing matches “${ask.value}” on this cluster`
+        : 'Nothing found, but some lists could not be loaded';
     if (!found.length) put(list, h('li.h', {}, none));
     pick();
   };
@@ -191,7 +191,7 @@ export function openPalette() {
       {},
       h('span', {}, h('kbd', {}, '↑'), ' ', h('kbd', {}, '↓'), ' choose'),
       h('span', {}, h('kbd', {}, 'Enter'), ' open'),
-      h('span', {}, h('kbd', {}, '?'), ' all keys'),
+      h('span', {}, h('kbd', {}, '?'), ' all shortcuts'),
     ),
   );
   dialog = box;

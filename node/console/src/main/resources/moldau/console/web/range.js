@@ -65,7 +65,7 @@ export function timeRange(names, usual, changed) {
       'div.range',
       {},
       told,
-      h('div.seg.small', { role: 'group', 'aria-label': 'Span of time' }, buttons),
+      h('div.seg.small', { role: 'group', 'aria-label': 'Time range' }, buttons),
     ),
     zoom,
     span,

@@ -29,7 +29,7 @@ function brief(value, key) {
 }
 
 export function line(record) {
-  if (record.value === null) return h('span.faint', {}, 'no value: deletes this key');
+  if (record.value === null) return h('span.faint', {}, 'no value (tombstone)');
   if (isBytes(record.value)) return [h('span.faint', {}, 'bytes '), record.value.hex];
   const json = parsed(record.value);
   return json === undefined ? text(record.value) : brief(json, text(record.key));
@@ -94,7 +94,7 @@ export function whole(topic, record, sameKey) {
         h('span.faint', {}, `  ${fmt.span(Math.max(0, Date.now() - record.at) / 1000)} ago`),
       ],
     ],
-    ['Place', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
+    ['Position', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
     ['Size', fmt.bytes(record.size)],
     ...(record.keyAs?.format ? [['Key', decoded(record.keyAs)]] : []),
   ];

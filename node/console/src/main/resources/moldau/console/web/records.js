@@ -128,15 +128,15 @@ export function records(info) {
           title: 'Nothing found so far',
           text:
             next === null
-              ? 'The search came to the beginning of the topic.'
-              : 'It can go on further back.',
+              ? 'The search reached the beginning of the topic.'
+              : 'You can continue the search in older records.',
           act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
         })
       : next !== null
         ? state({ title: 'No records so far', text: 'There may be older ones.' })
         : state({
             title: 'No records',
-            text: 'Nothing was written yet, or it was deleted by its age.',
+            text: 'No records were written yet, or retention has deleted them.',
             commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
           });
 
@@ -290,8 +290,8 @@ export function records(info) {
       return h(
         'select.btn',
         {},
-        h('option', { value: subject }, `by the schema ${subject}`),
-        h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'as it is typed'),
+        h('option', { value: subject }, `encoded with schema ${subject}`),
+        h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'plain text'),
       );
     };
     const keySchema = schema('key'),
@@ -359,7 +359,7 @@ export function records(info) {
           () =>
             pairs().every((each) => each.indexOf('=') > 0)
               ? null
-              : 'Write name=value, separated by commas.',
+              : 'Enter name=value pairs, separated by commas.',
         ],
       ],
     });

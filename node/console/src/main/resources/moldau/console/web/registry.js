@@ -11,13 +11,13 @@ import { FORMATS, compared, laidOut } from './schema-text.js';
 
 const LOOK_MS = 10_000;
 const LEVELS = {
-  NONE: 'A new version may be anything.',
-  BACKWARD: 'A new version must read what the last one writes.',
-  FORWARD: 'The last version must read what a new one writes.',
-  FULL: 'A new version and the last one must read what each other writes.',
-  BACKWARD_TRANSITIVE: 'A new version must read what all others write.',
-  FORWARD_TRANSITIVE: 'All versions must read what a new one writes.',
-  FULL_TRANSITIVE: 'A new version and all others must read what each other writes.',
+  NONE: 'New versions are not checked for compatibility.',
+  BACKWARD: 'A new version must be able to read data written with the latest version.',
+  FORWARD: 'The latest version must be able to read data written with a new version.',
+  FULL: 'A new version and the latest version must be able to read each other’s data.',
+  BACKWARD_TRANSITIVE: 'A new version must be able to read data written with any earlier version.',
+  FORWARD_TRANSITIVE: 'All earlier versions must be able to read data written with a new version.',
+  FULL_TRANSITIVE: 'A new version and all earlier versions must be able to read each other’s data.',
 };
 const ENDINGS = { AVRO: 'avsc', JSON: 'json', PROTOBUF: 'proto' };
 
@@ -114,10 +114,10 @@ function detail({ versions, shown, before, isDeleted, level, mode }) {
   };
   const facts = [
     ['Format', FORMATS[type] ?? type],
-    ['Id', `${shown.id}${isDeleted ? ', deleted softly' : ''}`],
+    ['Id', `${shown.id}${isDeleted ? ', soft-deleted' : ''}`],
     ['Compatibility', [level, ' ', h('span.faint', {}, LEVELS[level])]],
     mode !== 'READWRITE' && ['Mode', mode],
-    shown.references && ['Refers to', shown.references.map(reference)],
+    shown.references && ['References', shown.references.map(reference)],
     topic && ['Topic', h('a.link', { href: `messages?topic=${topic}` }, topic)],
   ].filter(Boolean);
   const text = laidOut(shown.schema, type);
@@ -143,7 +143,7 @@ function detail({ versions, shown, before, isDeleted, level, mode }) {
           'div.head',
           {},
           h('h3', {}, 'Schema'),
-          changes && h('span.faint', {}, `with what changed since version ${before.version}`),
+          changes && h('span.faint', {}, `with changes since version ${before.version}`),
         ),
         h(
           'pre.json.lines',
@@ -156,7 +156,7 @@ function detail({ versions, shown, before, isDeleted, level, mode }) {
         {},
         ['check', 'add'].map((verb) =>
           command(
-            verb === 'add' ? 'Add a version' : 'Try a change',
+            verb === 'add' ? 'Add a version' : 'Check compatibility',
             moldau(`schema ${verb}`, current, `next.${ENDINGS[type] ?? 'txt'}`),
           ),
         ),

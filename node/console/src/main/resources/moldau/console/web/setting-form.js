@@ -36,7 +36,7 @@ function deleted(cut, isOfTopic) {
   const more = cut.topics.length - NAMES_SHOWN;
   const where = ` in ${cut.topics.slice(0, NAMES_SHOWN).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   if (!cut.records && !cut.unknown)
-    return h('p.soft', {}, 'No record that is there today is past this limit.');
+    return h('p.soft', {}, 'No existing record exceeds this limit.');
   return h(
     'div.loss',
     {},
@@ -52,14 +52,14 @@ function deleted(cut, isOfTopic) {
       h('div.disk', { '--part': cut.records / cut.of }),
     ],
     cut.unknown > 0 &&
-      h('p', {}, h('b', {}, `Not known: what goes in ${counted(cut.unknown, 'partition')}.`)),
+      h('p', {}, h('b', {}, `The effect is unknown for ${counted(cut.unknown, 'partition')}.`)),
     Object.entries(cut.unread).map(([group, n]) =>
       h('p', {}, `${group} has not read ${fmt.int(n)} of them.`),
     ),
     h(
       'p.soft',
       {},
-      'They go segment by segment, from the next check on, and cannot be brought back.',
+      'Deletion starts at the next retention check, one segment at a time, and cannot be undone.',
     ),
   );
 }
@@ -67,9 +67,9 @@ function deleted(cut, isOfTopic) {
 /** What may cost records beside retention. */
 function danger({ name, value: before }, value) {
   if (/cleanup\.policy$/.test(name) && value?.includes('compact') && !before?.includes('compact'))
-    return 'Deletes all but the last record of each key. Records without a key are refused.';
+    return 'Deletes all but the last record of each key. Records without a key are rejected.';
   if (name === 'unclean.leader.election.enable' && value === 'true')
-    return 'A copy that is behind may become the leader; the records that it lacks are then lost.';
+    return 'An out-of-sync replica may become the leader. The records that it lacks are then lost.';
   return null;
 }
 
@@ -86,7 +86,7 @@ export function editSetting(setting, scopes, done) {
       h(
         'p.soft',
         {},
-        'A node reads this when it starts: change it in its file of settings, and restart it.',
+        'This setting is read-only. Change it in the node’s properties file, and restart the node.',
       ),
     ];
     return change({ ...ask, preview: () => ({ shows }) });
@@ -105,23 +105,23 @@ export function editSetting(setting, scopes, done) {
     const scope = scopes.find((each) => each.from === whom.value);
     typed.disabled = back.checked;
     const value = back.checked ? null : exact(setting, typed.value);
-    if (back.checked && !isOwn(scope)) return { shows: h('p.faint', {}, 'It is not set there.') };
+    if (back.checked && !isOwn(scope)) return { shows: h('p.faint', {}, 'The setting has no value at this level.') };
     const isSame =
       !back.checked && typed.value === first && (setting.from === scope.from || !isOwn(scope));
     if (isSame)
-      return { shows: example(setting) && h('p.faint', {}, `Such as ${example(setting)}.`) };
+      return { shows: example(setting) && h('p.faint', {}, `Enter a value such as ${example(setting)}.`) };
     const body = { ...scope.body, set: { [name]: value } };
     const { cut } = await post(scope.path, { ...body, dry: true });
     const then =
       value ?? layers.find((each) => rank(each) > rank(scope) && each.value !== null)?.value;
     const risk = danger(setting, then),
       isLoss = cut?.records > 0 || cut?.unknown > 0;
-    const after = then === undefined ? 'what is inherited' : valueOf(setting, then);
+    const after = then === undefined ? 'the inherited value' : valueOf(setting, then);
     return {
       shows: [
         h('p', {}, shift(valueOf(setting, setting.value), after)),
         rank(setting) < rank(scope) &&
-          h('p.warn', {}, 'This broker has a value of its own, and keeps it.'),
+          h('p.warn', {}, 'This broker has its own value, which still takes precedence.'),
         cut && deleted(cut, scope.from === 'topic'),
         risk && h('div.loss', {}, h('p', {}, risk)),
       ],
@@ -134,7 +134,7 @@ export function editSetting(setting, scopes, done) {
   const first = typed.value;
   const fields = [
     ['Value', typed],
-    scopes.length > 1 && ['For', whom],
+    scopes.length > 1 && ['Applies to', whom],
     scopes.some(isOwn) && [
       'Or',
       h('div.ticks', { role: 'group' }, h('label', {}, back, 'unset it, and inherit the value')),

@@ -65,7 +65,7 @@ export function ofBrokers() {
       { from: 'brokers', text: 'all brokers', path, shell: kafkaConfigs('brokers') },
       {
         from: 'broker',
-        text: `broker ${broker} alone`,
+        text: `broker ${broker} only`,
         path,
         body: { broker },
         shell: kafkaConfigs('brokers', broker),
@@ -128,10 +128,10 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
       );
     redraw(which, show('', 'Changed'), show('all', `All ${found.settings.length}`));
     const none = !found.settings.length
-      ? 'You may not see these settings.'
+      ? 'You are not authorized to see these settings.'
       : word
-        ? `No setting mentions “${filter.value}”.`
-        : 'Everything is as it comes.';
+        ? `No setting matches “${filter.value}”.`
+        : 'All settings have their default values.';
     redraw(
       rows,
       h(
@@ -139,8 +139,8 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
         {},
         h('span', {}, 'Name'),
         h('span', {}, 'Value'),
-        h('span.wide', {}, 'Comes from'),
-        h('span.wide.roomy', {}, 'What it does'),
+        h('span.wide', {}, 'Source'),
+        h('span.wide.roomy', {}, 'Description'),
       ),
       some.length ? some.map(row) : h('p.pad.faint', {}, none),
     );
@@ -157,7 +157,7 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
     } catch (fault) {
       if (mine !== asked) return;
       found = null;
-      put(rows, h('p.pad.bad', { role: 'alert' }, `Not shown: ${fault.message}`));
+      put(rows, h('p.pad.bad', { role: 'alert' }, `Could not load the settings: ${fault.message}`));
       if (mayPass(fault)) setTimeout(() => mine === asked && load(), RETRY_MS);
     }
   }

@@ -22,7 +22,7 @@ export const LATE_MS = 60_000;
 const leave = () =>
   post('/api/logout', {}).then(
     () => (location.href = 'login'),
-    (fault) => say(`You are not logged out. ${fault.message}.`, 4000),
+    (fault) => say(`Logging out failed. ${fault.message}.`, 4000),
   );
 
 /** Draws the frame. `told` is called with each new summary of the cluster. */
@@ -33,7 +33,7 @@ export function frame(current, told = () => {}) {
   const theme = (more) =>
     h(
       `button.btn.bare${more}`,
-      { onclick: flipTheme, 'aria-label': 'Light or dark' },
+      { onclick: flipTheme, 'aria-label': 'Light or dark mode' },
       icon('moon'),
     );
   const find = h(
@@ -86,7 +86,7 @@ export function frame(current, told = () => {}) {
     if (summary.user && who.hidden) {
       who.hidden = false;
       who.append(
-        h('span.cut', { title: summary.user }, `You are ${summary.user}`),
+        h('span.cut', { title: summary.user }, `Logged in as ${summary.user}`),
         h('button.btn.bare.tiny', { onclick: leave }, 'Log out'),
       );
     }
@@ -96,7 +96,7 @@ export function frame(current, told = () => {}) {
       : fmt.int(summary.brokers);
     $('n-cluster').classList.toggle('warn', summary.down.length > 0);
     const late = summary.behind.filter((g) => g.behindMs > LATE_MS).length;
-    $('n-groups').textContent = late ? `${late} behind` : fmt.int(summary.groups);
+    $('n-groups').textContent = late ? `${late} lagging` : fmt.int(summary.groups);
     $('n-groups').classList.toggle('warn', late > 0);
     $('n-home').textContent = summary.warnings.length ? fmt.int(summary.warnings.length) : '';
     $('n-home').classList.add('warn');

@@ -80,7 +80,7 @@ function drawOver(it) {
     figure = (n) => (n < 0 ? '–' : fmt.int(n));
   const picture = s(
     'svg',
-    { height, role: 'img', 'aria-label': `In ten seconds, at the end ${figure(it.views.at(-1))}` },
+    { height, role: 'img', 'aria-label': `Page views per ten seconds, most recently ${figure(it.views.at(-1))}` },
     gaps(it.views, x, 19, low),
     s(
       'g',
@@ -100,11 +100,11 @@ function drawOver(it) {
   );
   showOver(picture, it, count, (i) => [
     ['page views', figure(it.views[i])],
-    ['the period before', figure(it.before[i])],
+    ['previous period', figure(it.before[i])],
     ['orders', figure(it.orders[i])],
   ]);
   const { views: all, change: percent } = it.total,
-    before = `on the ${fmt.span((count * it.stepMs) / 1000)} before`;
+    before = `vs. the previous ${fmt.span((count * it.stepMs) / 1000)}`;
   $('total').textContent =
     !all && it.views.every((n) => n < 0)
       ? ''

@@ -150,7 +150,7 @@ export function explorable(box, range, label, chosen) {
   };
   box.tabIndex = 0;
   box.setAttribute('role', 'group');
-  box.setAttribute('aria-label', `${label}. Arrows read it, Shift and Enter zoom.`);
+  box.setAttribute('aria-label', `${label}. Use the arrow keys to read values, and Shift with Enter to zoom.`);
   put(box, picture, cross, tip);
   return (drawn, shown, points, told) => {
     [course, count, tell] = [shown, points, told];

@@ -30,8 +30,8 @@ function list(info, done) {
   const heads = [
     ['Partition', ''],
     ['Leader', ''],
-    ['In step', '.roomy.wide'],
-    ['First offset', '.num.roomy.wide'],
+    ['In sync', '.roomy.wide'],
+    ['Start offset', '.num.roomy.wide'],
     ['End offset', '.num'],
     ['Records', '.num.roomy.wide'],
     ['Share', '.num'],
@@ -70,7 +70,7 @@ export function partitions(info, told) {
     h(
       'div.bar.set-bar',
       {},
-      h('span.faint.grow', {}, 'Choose a partition to move it to other brokers.'),
+      h('span.faint.grow', {}, 'Choose a partition to reassign it to other brokers.'),
       h('button.btn', { onclick: add }, 'Add partitions…'),
     ),
     rows,

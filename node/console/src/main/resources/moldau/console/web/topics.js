@@ -15,9 +15,9 @@ const COLUMNS = [
   [null, '', 'roomy'],
   ['bytes', 'Size', 'num'],
   ['parts', 'Partitions', 'num.roomy'],
-  ['keep', 'Kept', 'roomy'],
-  [null, 'Read by'],
-  ['behindMs', 'Behind', 'num'],
+  ['keep', 'Retention', 'roomy'],
+  [null, 'Groups'],
+  ['behindMs', 'Lag', 'num'],
 ];
 
 let topics = [],
@@ -33,11 +33,11 @@ const chosen = new Set();
 frame('topics');
 
 function kept(t) {
-  if (t.policy === 'compact') return 'last per key';
+  if (t.policy === 'compact') return 'compacted';
   const ms = Number(t.keepMs);
   if (t.keepMs === '') return '–';
   return ms < 0
-    ? 'for ever'
+    ? 'forever'
     : ms % DAY_MS === 0
       ? `${ms / DAY_MS} ${ms === DAY_MS ? 'day' : 'days'}`
       : fmt.span(ms / 1000);
@@ -74,7 +74,7 @@ function row(i) {
   const box = h('input.check.wide', {
     type: 'checkbox',
     tabindex: -1,
-    'aria-label': `Choose ${t.name}`,
+    'aria-label': `Select ${t.name}`,
     onchange: (e) => {
       if (e.target.checked) chosen.add(t.name);
       else chosen.delete(t.name);
@@ -145,7 +145,7 @@ function nothing() {
       { id: 'none' },
       state({
         title: `No topic has “${$('q').value}” in its name`,
-        text: 'The filter looks at names only. Records are searched on the page of a topic.',
+        text: 'The filter searches topic names only. To search records, open a topic.',
         act: h('button.btn', { onclick: showAll }, 'Show all topics'),
       }),
     ),
@@ -166,8 +166,8 @@ function tools() {
   $('main').append(
     h(
       'div.picked',
-      { id: 'picked', role: 'toolbar', 'aria-label': 'Chosen topics' },
-      h('b', {}, `${chosen.size} chosen`),
+      { id: 'picked', role: 'toolbar', 'aria-label': 'Selected topics' },
+      h('b', {}, `${chosen.size} selected`),
       h('span.faint', {}, fmt.bytes(picked().reduce((sum, t) => sum + Math.max(0, t.bytes), 0))),
       h('span.grow'),
       h(
@@ -176,7 +176,7 @@ function tools() {
         'Copy names',
       ),
       h('button.btn.risk', { onclick: plan }, 'Delete…'),
-      h('button.btn.bare', { 'aria-label': 'Choose none', onclick: none }, icon('close')),
+      h('button.btn.bare', { 'aria-label': 'Clear selection', onclick: none }, icon('close')),
     ),
   );
 }
@@ -215,14 +215,14 @@ function plan() {
       h(
         'p.warn',
         {},
-        `${readers.join(', ')} still ${readers.length === 1 ? 'reads' : 'read'} there.`,
+        `${readers.join(', ')} still ${readers.length === 1 ? 'consumes' : 'consume'} these records.`,
       ),
-    h('p.soft', {}, 'Records of a deleted topic cannot be brought back.'),
+    h('p.soft', {}, 'Records of a deleted topic cannot be recovered.'),
     h(
       'div.row',
       {},
       h('span.grow'),
-      h('button.btn', { onclick: () => box.close(), autofocus: true }, 'Keep'),
+      h('button.btn', { onclick: () => box.close(), autofocus: true }, 'Cancel'),
       h('button.btn.risk', { onclick: remove }, `Delete ${what}`),
     ),
   );
@@ -246,16 +246,16 @@ function create() {
   });
   const split = field({ value: 6, inputmode: 'numeric' });
   const copies = pick(
-    ['-1', 'as the brokers say'],
+    ['-1', 'broker default'],
     ['3', '3'],
     ['2', '2'],
-    ['1', '1, lost with its disk'],
+    ['1', '1 (lost if its disk fails)'],
   );
   const keep = pick(
     ['604800000', '7 days'],
     ['2592000000', '30 days'],
-    ['-1', 'For ever'],
-    ['compact', 'The last record per key'],
+    ['-1', 'Forever'],
+    ['compact', 'Compacted: the last record per key'],
   );
   const text = () => called.firstChild.value;
   const settings = () =>
@@ -263,12 +263,12 @@ function create() {
   const wrongName = () => {
     const t = text();
     if (!t) return '';
-    if (topics.some((each) => each.name === t)) return 'This topic exists.';
+    if (topics.some((each) => each.name === t)) return 'This topic already exists.';
     if (!/^[\w.-]+$/.test(t) || t === '.' || t === '..')
-      return 'Letters, digits, dot, underscore and hyphen only.';
-    if (t.length > 249) return `${t.length} characters; 249 are allowed.`;
+      return 'Use only letters, digits, dots, underscores and hyphens.';
+    if (t.length > 249) return `The name has ${t.length} characters; the limit is 249.`;
     const alike = topics.find((each) => each.name.replaceAll('.', '_') === t.replaceAll('.', '_'));
-    return alike ? `Too like ${alike.name}: metrics write dots as underscores.` : null;
+    return alike ? `The name collides with ${alike.name}, because metric names treat dots as underscores.` : null;
   };
   const shell = () => {
     const config = Object.entries(settings()).map(([key, value]) => `${key}=${value}`);
@@ -292,7 +292,7 @@ function create() {
     };
     try {
       await post('/api/topics', body);
-      say(`${body.name} is there`);
+      say(`Topic ${body.name} was created`);
       refresh();
     } catch (fault) {
       say(whyNot(fault));
@@ -308,10 +308,10 @@ function create() {
       [
         'Partitions',
         split,
-        () => (/^[1-9]\d{0,4}$/.test(split.firstChild.value) ? null : 'A whole number from 1.'),
+        () => (/^[1-9]\d{0,4}$/.test(split.firstChild.value) ? null : 'Enter a whole number of 1 or more.'),
       ],
-      ['Copies', copies],
-      ['Keep', keep],
+      ['Replicas', copies],
+      ['Retention', keep],
     ],
   });
 }

@@ -13,8 +13,8 @@ function abort(places, done) {
     { topic, partition, offset } = it;
   const fate =
     it.id === undefined
-      ? 'No coordinator that you may ask knows it, so it may never end by itself.'
-      : `It ends by itself ${it.endsMs > 0 ? `in ${fmt.span(it.endsMs / 1000)} at the latest` : 'any moment'}.`;
+      ? 'No coordinator reports this transaction to you, so it may be hanging and never time out.'
+      : `The transaction times out ${it.endsMs > 0 ? `in ${fmt.span(it.endsMs / 1000)} at the latest` : 'at any moment'}.`;
   const place = (each) =>
     h(
       'div.lv',
@@ -34,12 +34,12 @@ function abort(places, done) {
       h(
         'div.loss',
         {},
-        h('p', {}, h('b', {}, 'What it wrote will never be read as committed.')),
+        h('p', {}, h('b', {}, 'Its records will never be read as committed.')),
         h(
           'p.soft',
           {},
-          `Readers go on with the records of others.` +
-            `${it.id === undefined ? '' : ' Its producer is fenced and has to start anew.'}`,
+          `Consumers continue with the records of other producers.` +
+            `${it.id === undefined ? '' : ' Its producer is fenced and has to restart.'}`,
         ),
       ),
     ],
@@ -60,7 +60,7 @@ function abort(places, done) {
     done,
     run: () =>
       post('/api/transactions/abort', { topic, partition, offset }).then(
-        () => 'The transaction is aborted',
+        () => 'The transaction was aborted',
       ),
   });
 }
@@ -86,17 +86,17 @@ export function watchTransactions(box) {
     redraw(
       box,
       denied
-        ? h('p.faint', {}, 'Some are open in topics that you may not read.')
+        ? h('p.faint', {}, 'Some transactions are open in topics that you are not authorized to read.')
         : transactions.length
           ? h('div.few', {}, [...Map.groupBy(transactions, key)].map(row))
-          : !unasked && h('p.faint', {}, 'None has been open for more than 10 seconds.'),
+          : !unasked && h('p.faint', {}, 'No transaction has been open for more than 10 seconds.'),
       leaderless > 0 &&
-        h('p.faint', {}, `Not known of ${counted(leaderless, 'partition')} without a leader.`),
+        h('p.faint', {}, `Unknown for ${counted(leaderless, 'partition')} without a leader.`),
       unasked > 0 &&
         h(
           'p.faint',
           {},
-          `Not looked at: ${counted(unasked, 'partition')} where fewer records wait.`,
+          `Not checked: ${counted(unasked, 'partition')} with fewer blocked records.`,
         ),
     ),
   );

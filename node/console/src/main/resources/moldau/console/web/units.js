@@ -50,10 +50,10 @@ export function exact(setting, typed) {
   const [, whole, part = '', word] =
     /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?\s*([a-z]+)$/.exec(text) ?? [];
   const unit = its.units.find(([, ...words]) => words.some((each) => each.toLowerCase() === word));
-  if (!unit) throw new Error(`Write it like ${its.like}.`);
+  if (!unit) throw new Error(`Enter a value such as ${its.like}.`);
   const amount = BigInt(whole.replaceAll(',', '') + part) * unit[0],
     step = its.base[0] * 10n ** BigInt(part.length);
-  if (amount % step) throw new Error(`This setting counts whole ${its.base[1]}.`);
+  if (amount % step) throw new Error(`The value must be a whole number of ${its.base[1]}.`);
   return String(amount / step);
 }
 

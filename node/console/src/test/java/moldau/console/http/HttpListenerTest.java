@@ -52,7 +52,7 @@ class HttpListenerTest {
         HttpResponse<String> answer = get("/api/nothing");
 
         assertEquals(404, answer.statusCode());
-        assertTrue(answer.body().contains("there is nothing at /api/nothing"), answer.body());
+        assertTrue(answer.body().contains("/api/nothing was not found"), answer.body());
     }
 
     @Test

@@ -32,7 +32,7 @@ final class AvroBreaks {
         } catch (AvroRuntimeException e) {
             return List.of("/: " + e.getMessage());
         } catch (StackOverflowError e) {
-            return List.of("/: the schemas are too involved to be compared");
+            return List.of("/: the schemas are too complex to compare");
         }
         return breaks.found;
     }
@@ -69,7 +69,8 @@ final class AvroBreaks {
         if (alike.size() == 1) {
             compare(alike.getFirst(), writer, path);
         } else if (alike.isEmpty()) {
-            add(path, "the union has no " + writer.getFullName(), SchemaIncompatibilityType.MISSING_UNION_BRANCH);
+            add(path, "the reader's union does not contain "
+                    + writer.getFullName(), SchemaIncompatibilityType.MISSING_UNION_BRANCH);
         }
     }
 
@@ -83,8 +84,8 @@ final class AvroBreaks {
             if (written != null) {
                 compare(each.schema(), written.schema(), at + "/type");
             } else if (!each.hasDefaultValue() || !defaults.canPreset(each)) {
-                add(at, "the field '" + each.name() + "' is not written and " + (each.hasDefaultValue()
-                        ? "its default does not fit its type" : "has no default"),
+                add(at, "the field '" + each.name() + "' is missing from the writer's schema and "
+                        + (each.hasDefaultValue() ? "its default does not match its type" : "has no default"),
                         SchemaIncompatibilityType.READER_FIELD_MISSING_DEFAULT_VALUE);
             }
         }
@@ -95,7 +96,7 @@ final class AvroBreaks {
         for (SchemaCompatibility.Incompatibility each : result.getIncompatibilities()) {
             add(path + each.getLocation().replaceFirst("/$", ""), switch (each.getType()) {
                 case MISSING_ENUM_SYMBOLS ->
-                        "the symbols " + each.getMessage() + " are unknown, and there is no default";
+                        "the reader's enum lacks the symbols " + each.getMessage() + " and has no default";
                 case NAME_MISMATCH -> renamed(each.getReaderFragment(), each.getWriterFragment());
                 default -> each.getMessage();
             }, each.getType());
@@ -103,7 +104,7 @@ final class AvroBreaks {
     }
 
     private static String renamed(Schema reader, Schema writer) {
-        return writer.getFullName() + " is called " + reader.getFullName() + ", without an alias";
+        return writer.getFullName() + " was renamed to " + reader.getFullName() + " without an alias";
     }
 
     private void add(String path, String what, SchemaIncompatibilityType kind) {

@@ -42,10 +42,11 @@ final class AvroReading {
         try {
             var reading = new AvroReading(payload);
             Object value = reading.value(schema, 0);
-            if (!reading.in.isEnd()) throw new IllegalArgumentException("it goes on where its schema ends");
+            if (!reading.in.isEnd()) throw new IllegalArgumentException(
+                    "the data has extra bytes after the end of the value");
             return value;
         } catch (EOFException e) {
-            throw new IllegalArgumentException("it ends before its schema does");
+            throw new IllegalArgumentException("the data ends before the value is complete");
         } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -53,7 +54,8 @@ final class AvroReading {
 
     private Object value(Schema schema, int depth) throws IOException {
         DecodingLimits.check(depth, chars);
-        if (++values > VALUES_MAX) throw new IllegalArgumentException("it has more than " + VALUES_MAX + " values");
+        if (++values > VALUES_MAX) throw new IllegalArgumentException(
+                "the data has more than " + VALUES_MAX + " values");
         return switch (schema.getType()) {
             case NULL -> null;
             case BOOLEAN -> in.readBoolean();
@@ -102,7 +104,8 @@ final class AvroReading {
     private <T> T chosen(List<T> choices) throws IOException {
         int index = in.readInt();
         if (index >= 0 && index < choices.size()) return choices.get(index);
-        throw new IllegalArgumentException("it takes choice " + index + " of " + choices.size());
+        throw new IllegalArgumentException(
+                "the data selects index " + index + ", but there are only " + choices.size() + " choices");
     }
 
     private String string() throws IOException {

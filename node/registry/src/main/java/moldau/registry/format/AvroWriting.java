@@ -46,7 +46,7 @@ final class AvroWriting {
         } catch (IOException e) {
             throw new UncheckedIOException("only memory is written to", e);
         } catch (StackOverflowError e) {
-            throw new IllegalArgumentException("it is nested too deeply, with its defaults");
+            throw new IllegalArgumentException("the value is nested too deeply once its defaults are applied");
         }
     }
 
@@ -92,15 +92,16 @@ final class AvroWriting {
     private void record(Schema schema, Map<?, ?> fields, String path) throws IOException {
         for (Object name : fields.keySet()) {
             if (presetDepth > 0 || schema.getField((String) name) != null) continue;
-            throw new IllegalArgumentException(Printable.of(below(path, name)) + " is no field of " + schema.getName()
-                    + ", which has " + schema.getFields().stream().map(Schema.Field::name).toList());
+            throw new IllegalArgumentException(
+                    Printable.of(below(path, name)) + " is not a field of " + schema.getName() + ", whose fields are "
+                    + schema.getFields().stream().map(Schema.Field::name).toList());
         }
         for (Schema.Field each : schema.getFields()) {
             String at = below(path, each.name());
             if (fields.containsKey(each.name())) value(each.schema(), fields.get(each.name()), at);
             else if (each.hasDefaultValue()) preset(each, at);
             else if (presetDepth == 0 && each.schema().isNullable()) value(each.schema(), null, at);
-            else throw new IllegalArgumentException(at + " is missing, and has no default");
+            else throw new IllegalArgumentException(at + " is missing and has no default");
         }
     }
 
@@ -118,14 +119,15 @@ final class AvroWriting {
     private void preset(Schema.Field field, String path) throws IOException {
         String json = Accessor.defaultValue(field).toString();
         presetChars += PRESET_CHARS_EACH + json.length();
-        if (presetChars > PRESET_CHARS_MAX) throw new IllegalArgumentException("its defaults are too many or too long");
+        if (presetChars > PRESET_CHARS_MAX) throw new IllegalArgumentException(
+                "the value's defaults are too many or too large");
         presetDepth++;
         try {
             DecodingLimits.check(presetDepth, 0);
             value(field.schema(), PlainJson.read(json), "");
         } catch (IllegalArgumentException e) {
             if (presetChars > PRESET_CHARS_MAX) throw e;
-            throw new IllegalArgumentException(path + " is missing, and its default does not fit its type");
+            throw new IllegalArgumentException(path + " is missing, and its default does not match its type");
         } finally {
             presetDepth--;
         }
@@ -175,7 +177,8 @@ final class AvroWriting {
 
     /// Writes all of it or nothing.
     private void branch(int index, Schema schema, Object value, String path) throws IOException {
-        if (++tries > TRIES_MAX) throw new IllegalArgumentException("it has more than " + TRIES_MAX + " unions to try");
+        if (++tries > TRIES_MAX) throw new IllegalArgumentException(
+                "the value needs more than " + TRIES_MAX + " attempts to match its unions");
         ByteArrayOutputStream outer = bytes;
         BinaryEncoder outerEncoder = out;
         bytes = new ByteArrayOutputStream();
@@ -253,7 +256,8 @@ final class AvroWriting {
 
     private static String words(Schema schema) {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal it) {
-            return "a number of " + it.getPrecision() + " digits, " + it.getScale() + " of them after the point";
+            return "a number of " + it.getPrecision() + " digits, " + it.getScale() + " of them after the decimal"
+                    + " point";
         }
         return switch (schema.getType()) {
             case ENUM -> "one of " + schema.getEnumSymbols();

@@ -8,9 +8,10 @@ final class DecodingLimits {
     private DecodingLimits() {}
 
     static void check(int depth, long chars) {
-        if (depth > DEPTH_MAX) throw new IllegalArgumentException("it is more than " + DEPTH_MAX + " levels deep");
+        if (depth > DEPTH_MAX) throw new IllegalArgumentException(
+                "the value is nested more than " + DEPTH_MAX + " levels deep");
         if (chars > CHARS_MAX) {
-            throw new IllegalArgumentException("it is more than " + (CHARS_MAX >> 20) + " MB of JSON");
+            throw new IllegalArgumentException("the value is larger than " + (CHARS_MAX >> 20) + " MB as JSON");
         }
     }
 }

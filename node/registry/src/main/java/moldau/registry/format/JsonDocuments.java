@@ -130,7 +130,7 @@ final class JsonDocuments {
         Object at = within(start, fragment);
         // Generators give each schema an `$id`, and go on pointing from the top.
         if (at == null && address.isEmpty()) at = within(document, fragment);
-        if (at == null) throw new IllegalArgumentException("the $ref '" + ref + "' points at nothing");
+        if (at == null) throw new IllegalArgumentException("the $ref '" + ref + "' cannot be resolved");
         return at;
     }
 
@@ -153,7 +153,7 @@ final class JsonDocuments {
     }
 
     private static IllegalArgumentException unknown(String address) {
-        return new IllegalArgumentException("the $ref '" + address + "' is none of its references, and nothing is"
-                + " fetched: register that schema, and name it as a reference");
+        return new IllegalArgumentException("the $ref '" + address + "' is not among the schema's references, and"
+                + " URLs are not fetched: register that schema, and add it as a reference");
     }
 }

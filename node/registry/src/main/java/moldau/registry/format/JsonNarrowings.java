@@ -62,7 +62,7 @@ final class JsonNarrowings {
                 return narrowings.found.stream().distinct().toList();
             });
         } catch (JsonEffort.TooInvolved | PatternSyntaxException | StackOverflowError e) {
-            return List.of("#: the schemas are too involved to be compared");
+            return List.of("#: the schemas are too complex to compare");
         }
     }
 
@@ -75,7 +75,7 @@ final class JsonNarrowings {
         step();
         if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || same(reader, writer, new Pairs())) return;
         if (Boolean.FALSE.equals(reader)) {
-            found.add(path + ": may be written, and is not allowed");
+            found.add(path + ": the writer allows this, but the reader does not");
         } else if (open.add(reader, writer)) {
             depth++;
             byChoices(JsonKeywords.of(reader), merged(JsonKeywords.of(writer)), path);
@@ -155,7 +155,8 @@ final class JsonNarrowings {
             for (Object type : writer.types()) {
                 Object typed = writer.with("type", type).all();
                 if (reader.list(keyword).stream().anyMatch(each -> allows(() -> compare(each, typed, path)))) continue;
-                found.add(path + ": no choice of " + keyword + " allows every " + type + " that may be written");
+                found.add(path + ": no alternative of the reader's " + keyword + " accepts every " + type + " that the"
+                        + " writer allows");
             }
         }
         byKeywords(reader, writer, path);
@@ -166,7 +167,7 @@ final class JsonNarrowings {
         for (Object each : types) {
             boolean isAllowed = reader.types().contains(each)
                     || "integer".equals(each) && reader.types().contains("number");
-            if (!isAllowed) found.add(path + ": the type " + each + " may be written, and is not allowed");
+            if (!isAllowed) found.add(path + ": the writer allows the type " + each + ", but the reader does not");
         }
         values(reader.values(), writer.values(), path);
         if (reader.all().containsKey("const")) values(reader.without("const").values(), writer.values(), path);
@@ -180,25 +181,25 @@ final class JsonNarrowings {
         for (String each : OPAQUE) kept(each, reader.all(), writer.all(), path);
         Object excluded = reader.all().get("not");
         if (excluded != null && !allows(() -> compare(writer.all().getOrDefault("not", false), excluded, path))) {
-            found.add(path + ": 'not' excludes more");
+            found.add(path + ": the reader's 'not' excludes more values than the writer's");
         }
     }
 
     private void kept(String keyword, Map<String, Object> reader, Map<String, Object> writer, String path) {
         if (reader.containsKey(keyword) && !same(reader.get(keyword), writer.get(keyword), new Pairs())) {
-            found.add(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "another" : "new"));
+            found.add(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "different" : "new"));
         }
     }
 
     private void values(List<?> allowed, List<?> written, String path) {
         if (allowed == null) return;
         if (written == null) {
-            found.add(path + ": only listed values are allowed, and any may be written");
+            found.add(path + ": the reader allows only listed values, but the writer allows any value");
             return;
         }
         for (Object value : written) {
             if (allowed.stream().anyMatch(each -> same(each, value, new Pairs()))) continue;
-            found.add(path + ": " + PlainJson.write(value) + " may be written, and is not allowed");
+            found.add(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
         }
     }
 
@@ -206,12 +207,12 @@ final class JsonNarrowings {
     private void sizes(JsonKeywords reader, JsonKeywords writer, String of, String path) {
         BigDecimal most = reader.number("max" + of);
         if (most != null && (writer.number("max" + of) == null || most.compareTo(writer.number("max" + of)) < 0)) {
-            found.add(path + ": max" + of + " " + most + " is less than may be written");
+            found.add(path + ": the reader's max" + of + " " + most + " is lower than the writer allows");
         }
         BigDecimal least = reader.number("min" + of);
         if (least != null && least.compareTo(Objects.requireNonNullElse(writer.number("min" + of), BigDecimal.ZERO))
                 > 0) {
-            found.add(path + ": min" + of + " " + least + " is more than may be written");
+            found.add(path + ": the reader's min" + of + " " + least + " is higher than the writer requires");
         }
     }
 
@@ -222,15 +223,15 @@ final class JsonNarrowings {
             if (allowed == null) continue;
             int room = written == null ? -1 : sign * allowed.number().compareTo(written.number());
             if (room < 0 || room == 0 && allowed.isExcluded() && !written.isExcluded()) {
-                found.add(path + ": the " + (sign > 0 ? "maximum " : "minimum ") + allowed.number()
-                        + " leaves out numbers that may be written");
+                found.add(path + ": the reader's " + (sign > 0 ? "maximum " : "minimum ") + allowed.number()
+                        + " excludes numbers that the writer allows");
             }
         }
         BigDecimal factor = reader.number("multipleOf");
         BigDecimal step = writer.number("multipleOf");
         if (step == null && !writer.types().contains("number")) step = BigDecimal.ONE;
         if (factor != null && factor.signum() > 0 && (step == null || step.remainder(factor).signum() != 0)) {
-            found.add(path + ": numbers may be written that are no multiple of " + factor);
+            found.add(path + ": the writer allows numbers that are not a multiple of " + factor);
         }
     }
 
@@ -238,7 +239,7 @@ final class JsonNarrowings {
         sizes(reader, writer, "Items", path);
         if (Boolean.TRUE.equals(reader.all().get("uniqueItems"))) kept("uniqueItems", reader.all(), writer.all(), path);
         if (reader.all().containsKey("contains") && reader.leastContained().compareTo(writer.leastContained()) > 0) {
-            found.add(path + ": 'contains' asks for more items than may be written");
+            found.add(path + ": the reader's 'contains' requires items that the writer does not require");
         }
         int named = Math.max(reader.tuple().size(), writer.tuple().size());
         for (int i = 0; i <= named; i++) {
@@ -251,7 +252,8 @@ final class JsonNarrowings {
         for (Object name : reader.list("required")) {
             boolean hasDefault = JsonKeywords.of(reader.map("properties").get(name)).all().containsKey("default");
             if (hasDefault || writer.list("required").contains(name)) continue;
-            found.add(path + ": '" + name + "' is required, has no default and may be left out");
+            found.add(path + ": the reader requires '" + name + "' and has no default for it, but the writer may omit"
+                    + " it");
         }
         var names = new LinkedHashSet<>(reader.map("properties").keySet());
         names.addAll(writer.map("properties").keySet());
@@ -294,7 +296,7 @@ final class JsonNarrowings {
             if (!isOpen) {
                 compare(each, written.size() == 1 ? written.getFirst() : Map.of("allOf", written), path);
             } else if (!allows(() -> compare(each, true, path))) {
-                found.add(path + ": anything may be written under this name, as the writer's additionalProperties is"
+                found.add(path + ": the writer allows any value for this property, because its additionalProperties is"
                         + " not false");
             }
         }

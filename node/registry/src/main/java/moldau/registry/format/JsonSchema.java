@@ -36,7 +36,7 @@ final class JsonSchema implements ParsedSchema {
     private JsonSchema(String text, SequencedMap<String, String> references) {
         tree = PlainJson.read(text);
         if (!(tree instanceof Map || tree instanceof Boolean)) {
-            throw new IllegalArgumentException("a JSON Schema is an object, true or false");
+            throw new IllegalArgumentException("a JSON Schema must be an object, true or false");
         }
         documents = new JsonDocuments(text, references);
         validator = registry(documents).getSchema(SchemaLocation.of(JsonDocuments.BASE), forValidator(text),
@@ -112,10 +112,10 @@ final class JsonSchema implements ParsedSchema {
         } catch (SchemaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (JsonEffort.TooInvolved e) {
-            throw new IllegalArgumentException("it takes too many steps to judge it by the schema");
+            throw new IllegalArgumentException("validating the value against the schema takes too many steps");
         } catch (StackOverflowError e) {
-            throw new IllegalArgumentException("the schema refers to itself without end, or a text is too long for"
-                    + " its pattern");
+            throw new IllegalArgumentException(
+                    "the schema refers to itself endlessly, or a string is too long for its regular expression");
         }
     }
 

@@ -24,7 +24,7 @@ final class ProtoBreaks {
 
     static List<String> of(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
-            return List.of("the package '" + writer.getPackage() + "' is called '" + reader.getPackage() + "'");
+            return List.of("the package '" + writer.getPackage() + "' was renamed to '" + reader.getPackage() + "'");
         }
         var breaks = new ProtoBreaks();
         breaks.messages(reader::findMessageTypeByName, writer.getMessageTypes());
@@ -37,7 +37,7 @@ final class ProtoBreaks {
             if (writer.getOptions().getMapEntry()) continue;
             Descriptor reader = read.apply(writer.getName());
             if (reader == null) {
-                found.add(writer.getFullName() + ": the message may be written, and is unknown");
+                found.add(writer.getFullName() + ": the reader's schema does not have this message");
             } else {
                 message(reader, writer);
                 messages(reader::findNestedTypeByName, writer.getNestedTypes());
@@ -53,13 +53,13 @@ final class ProtoBreaks {
         for (FieldDescriptor each : reader.getFields()) {
             FieldDescriptor written = writer.findFieldByNumber(each.getNumber());
             if (each.isRequired() && (written == null || !written.isRequired())) {
-                add(each, "is required, and may be left out");
+                add(each, "is required by the reader, but the writer may omit it");
             }
             if (written != null) field(each, written);
         }
         for (FieldDescriptor each : writer.getFields()) {
             if (reader.findFieldByNumber(each.getNumber()) != null) continue;
-            if (each.isRequired()) add(each, "is required of the writer, and unknown");
+            if (each.isRequired()) add(each, "is required by the writer, but the reader does not have it");
             OneofDescriptor oneOf = each.getRealContainingOneof();
             if (oneOf != null && reader.getRealOneofs().stream().anyMatch(it -> isSame(it, oneOf))) {
                 add(each, "is missing from the oneof " + oneOf.getName());
@@ -83,8 +83,8 @@ final class ProtoBreaks {
             if (written == null) continue;
             independent.add(written.getRealContainingOneof() == null ? written : written.getRealContainingOneof());
         }
-        if (independent.size() > 1) found.add(reader.getFullName()
-                + ": the oneof has fields that may be written together");
+        if (independent.size() > 1) found.add(
+                reader.getFullName() + ": the reader's oneof has fields that the writer may set together");
     }
 
     private void field(FieldDescriptor reader, FieldDescriptor writer) {
@@ -100,7 +100,7 @@ final class ProtoBreaks {
             message(reader.getMessageType(), writer.getMessageType());
         } else if (reader.isRepeated() != writer.isRepeated() && encoding(reader) != FieldDescriptor.Type.BYTES) {
             // Repeated numbers are packed, and look like bytes to who expects one.
-            add(reader, "is repeated on one side only");
+            add(reader, "is repeated in only one of the schemas");
         }
     }
 

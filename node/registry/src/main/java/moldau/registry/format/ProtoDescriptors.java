@@ -68,7 +68,8 @@ final class ProtoDescriptors {
     }
 
     private DescriptorProto.Builder message(MessageElement parsed, int depth) {
-        if (depth > NESTING_MAX) throw new IllegalArgumentException("it is nested more than " + NESTING_MAX + " deep");
+        if (depth > NESTING_MAX) throw new IllegalArgumentException(
+                "the schema is nested more than " + NESTING_MAX + " levels deep");
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(parsed.getName());
         options(parsed.getOptions(), message::getOptionsBuilder);
         // These come before the types made for maps: payloads name a message by its index.

@@ -65,8 +65,8 @@ final class ProtoImports {
     private String source(String name) {
         if (references.containsKey(name)) return ProtoSource.of(references.get(name));
         if (!COMMON.containsKey(name)) {
-            throw new IllegalArgumentException("the import '" + name + "' is none of its references: register that"
-                    + " file, and name it as a reference");
+            throw new IllegalArgumentException("the import '" + name + "' is not among the schema's references:"
+                    + " register that file, and add it as a reference");
         }
         String folder = name.substring(0, name.lastIndexOf('/'));
         return "syntax = \"proto3\"; package " + folder.replace('/', '.') + "; " + COMMON.get(name);

@@ -32,7 +32,7 @@ final class ProtoJson {
             FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
             // In proto2 a later value of an enum is put aside too, and shown as missing.
             if (field == null || field.legacyEnumFieldTreatedAsClosed()) continue;
-            throw new IllegalArgumentException(field.getFullName() + " is no " + ProtoNormalForm.type(field));
+            throw new IllegalArgumentException(field.getFullName() + " is not a valid " + ProtoNormalForm.type(field));
         }
         for (Object value : message.getAllFields().values()) {
             for (Object each : value instanceof List<?> list ? list : List.of(value)) {
@@ -54,7 +54,8 @@ final class ProtoJson {
             try {
                 OffsetDateTime.parse(text);
             } catch (DateTimeException e) {
-                throw new IllegalArgumentException(Printable.of(text) + " is no time such as 2026-01-31T12:00:00Z", e);
+                throw new IllegalArgumentException(
+                        Printable.of(text) + " is not a timestamp such as 2026-01-31T12:00:00Z", e);
             }
         }
         if (!(value instanceof Map<?, ?> fields) || type.getFile().getPackage().equals("google.protobuf")) return;

@@ -30,9 +30,10 @@ final class ProtoSource {
         try {
             file = FileDescriptorProto.parseFrom(Base64.getDecoder().decode(sent.strip()));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("this is neither a .proto file nor a descriptor in Base64", e);
+            throw new IllegalArgumentException("the schema is neither a .proto file nor a descriptor in Base64", e);
         }
-        if (file.hasEdition()) throw new IllegalArgumentException("editions are not read: use proto2 or proto3");
+        if (file.hasEdition()) throw new IllegalArgumentException(
+                "Protobuf editions are not supported: use proto2 or proto3");
         return new ProtoSource(file.getSyntax().equals("proto3")).file(file);
     }
 

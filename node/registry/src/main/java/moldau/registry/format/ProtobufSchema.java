@@ -112,7 +112,7 @@ final class ProtobufSchema implements ParsedSchema {
             int index = count == 0 ? 0 : count < 0 || choices.isEmpty() || in.isAtEnd() ? -1 : in.readSInt32();
             if (index < 0 || index >= choices.size() || choices.get(index).getOptions().getMapEntry()) {
                 if (mayBeTag && !messages.isEmpty()) return file.getMessageTypes().getFirst();
-                throw new IllegalArgumentException("it names a message that the schema does not have");
+                throw new IllegalArgumentException("the record refers to a message that the schema does not have");
             }
             message = choices.get(index);
         }
@@ -133,8 +133,8 @@ final class ProtobufSchema implements ParsedSchema {
     public byte[] encode(Object value, String name) {
         Descriptor type = name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
         if (type == null) {
-            throw new IllegalArgumentException("the schema has no message" + (name == null ? "" : " " + name
-                    + ", but " + messages.keySet()));
+            throw new IllegalArgumentException("the schema has no message" + (name == null ? "" : " " + name + "; its"
+                    + " messages are " + messages.keySet()));
         }
         try {
             Message message = ProtoJson.write(type, value, types);

@@ -10,7 +10,7 @@ public enum SchemaType {
     /// @throws IllegalArgumentException if there is none of that name
     public static SchemaType named(String name) {
         for (SchemaType each : values()) if (each.name().equals(name.toUpperCase(Locale.ROOT))) return each;
-        throw new IllegalArgumentException("the type of a schema is AVRO, JSON or PROTOBUF, not '" + name + "'");
+        throw new IllegalArgumentException("the schema type must be AVRO, JSON or PROTOBUF, not '" + name + "'");
     }
 
     /// Reads nothing but what it is given: no file and no address.
@@ -18,7 +18,7 @@ public enum SchemaType {
     /// @param references texts of all that it needs, by the names it knows them by, each after those that it needs
     /// @throws IllegalArgumentException if it is no schema of this type
     public ParsedSchema parse(String text, SequencedMap<String, String> references) {
-        if (text.isBlank()) throw new IllegalArgumentException("it is empty");
+        if (text.isBlank()) throw new IllegalArgumentException("the schema is empty");
         try {
             return switch (this) {
                 case AVRO -> AvroSchema.parse(text, references);
@@ -31,7 +31,7 @@ public enum SchemaType {
             // Each library has exceptions of its own for a bad text, and lets some of Java's through.
             throw new IllegalArgumentException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
         } catch (StackOverflowError e) {
-            throw new IllegalArgumentException("it is nested too deeply");
+            throw new IllegalArgumentException("the schema is nested too deeply");
         }
     }
 }

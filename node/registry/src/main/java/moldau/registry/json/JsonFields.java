@@ -10,7 +10,7 @@ public record JsonFields(Map<String, Object> all) {
     @SuppressWarnings("unchecked")
     public static JsonFields of(Object value) {
         if (value instanceof Map<?, ?> map) return new JsonFields((Map<String, Object>) map);
-        throw new IllegalArgumentException("expected an object of JSON");
+        throw new IllegalArgumentException("expected a JSON object");
     }
 
     public static JsonFields read(String text) {
@@ -27,7 +27,7 @@ public record JsonFields(Map<String, Object> all) {
     }
 
     public String text(String name, String otherwise) {
-        return has(name) ? as(String.class, name, "a text") : otherwise;
+        return has(name) ? as(String.class, name, "a string") : otherwise;
     }
 
     public int number(String name) {
@@ -42,7 +42,7 @@ public record JsonFields(Map<String, Object> all) {
             return all.get(name) instanceof String text ? Integer.parseInt(text)
                     : as(BigDecimal.class, name, "a number").intValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException("'" + name + "' is no whole number of 32 bits: " + all.get(name));
+            throw new IllegalArgumentException("'" + name + "' must be a 32-bit integer, not " + all.get(name));
         }
     }
 

@@ -45,15 +45,16 @@ public final class PlainJson {
 
     private static Object read(JsonFactory factory, String text) {
         try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
-            if (parser.nextToken() == null) throw new IllegalArgumentException("this is no JSON: it is empty");
+            if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
             Object value = value(parser);
-            if (parser.nextToken() != null) throw new IllegalArgumentException("this is more than one value of JSON");
+            if (parser.nextToken() != null) throw new IllegalArgumentException(
+                    "malformed JSON: the text contains more than one value");
             return value;
         } catch (JacksonException e) {
             String where = e.getLocation() == null ? ""
                     : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-            throw new IllegalArgumentException("this is no JSON" + where + ": "
-                    + ADVICE.matcher(e.getOriginalMessage()).replaceFirst(""));
+            throw new IllegalArgumentException(
+                    "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst(""));
         }
     }
 
@@ -84,7 +85,7 @@ public final class PlainJson {
     private static BigDecimal number(String text) {
         var number = new BigDecimal(text);
         if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;
-        throw new IllegalArgumentException("the exponent of " + text + " is beyond " + EXPONENT_MAX);
+        throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
     }
 
     /// Without blanks. Numbers of any class are taken; those that JSON does not have become texts.

@@ -74,7 +74,7 @@ public final class RecordDecoder {
             return new Decoded.Text(found.schema.isString() ? (String) value : PlainJson.write(value), found.type, id,
                     value instanceof Map || value instanceof List);
         } catch (IllegalArgumentException e) {
-            return new Decoded.Undecodable("it does not fit the schema " + id + ": " + e.getMessage());
+            return new Decoded.Undecodable("the data does not match schema " + id + ": " + e.getMessage());
         }
     }
 

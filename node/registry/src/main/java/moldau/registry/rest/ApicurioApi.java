@@ -154,7 +154,8 @@ final class ApicurioApi {
         String ifExists = call.query("ifExists", "FAIL");
         if (latest != null && ifExists.equals("RETURN")) return latest;
         if (latest != null && ifExists.equals("FAIL")) {
-            throw new RegistryError(RegistryError.INCOMPATIBLE, "'" + subject + "' is there, and ifExists is FAIL");
+            throw new RegistryError(RegistryError.INCOMPATIBLE,
+                    "'" + subject + "' already exists, and ifExists is FAIL");
         }
         return call.register(subject, sent, call.flag(CANONICAL), Candidate.NEXT, Candidate.NEXT);
     }
@@ -162,7 +163,8 @@ final class ApicurioApi {
     private static Object lookUp(RestCall call) {
         String subject = subjectOfPath(call);
         SubjectVersion found = find(call, subject, null);
-        if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA, "'" + subject + "' has no such schema");
+        if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA,
+                "the schema was not found in subject '" + subject + "'");
         return meta(call, found);
     }
 

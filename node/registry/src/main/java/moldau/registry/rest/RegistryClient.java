@@ -81,7 +81,7 @@ public final class RegistryClient {
                     JsonFields verdict = JsonFields.of(answer);
                     if (verdict.flag("is_compatible")) return List.of();
                     List<String> messages = list(verdict.all().getOrDefault("messages", List.of()), String::valueOf);
-                    return messages.isEmpty() ? List.of("the registry does not say why") : messages;
+                    return messages.isEmpty() ? List.of("the registry gave no reason") : messages;
                 });
     }
 
@@ -118,7 +118,7 @@ public final class RegistryClient {
     }
 
     private static String path(String subject) {
-        if (subject.isEmpty()) throw new RegistryError(RegistryError.INVALID_SUBJECT, "the name of a subject is empty");
+        if (subject.isEmpty()) throw new RegistryError(RegistryError.INVALID_SUBJECT, "the subject name is empty");
         return "/subjects" + below(subject);
     }
 
@@ -145,7 +145,7 @@ public final class RegistryClient {
         } catch (IllegalArgumentException | ClassCastException e) {
             boolean isDenied = response.status() == 401 || response.status() == 403;
             throw new RegistryError(isDenied ? RegistryError.NOT_LOGGED_IN : RegistryError.STORE_FAILED,
-                    "the answer, with the status " + response.status() + ", is not that of a schema registry");
+                    "the response (HTTP status " + response.status() + ") does not come from a schema registry");
         }
     }
 }

@@ -44,8 +44,8 @@ public final class RemoteRegistry implements Registry {
         } catch (URISyntaxException e) {
             why = " (" + e.getReason() + ")";
         }
-        throw new IllegalArgumentException("the address of a registry is such as http://host:8081 or"
-                + " https://user:password@host" + why);
+        throw new IllegalArgumentException(
+                "the registry URL must look like http://host:8081 or https://user:password@host" + why);
     }
 
     @Override
@@ -72,8 +72,8 @@ public final class RemoteRegistry implements Registry {
                         new String(body, StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
-            return RestResponse.of(new RegistryError(RegistryError.TIMED_OUT, "the registry at " + address
-                    + " does not answer: " + e.getMessage()));
+            return RestResponse.of(new RegistryError(RegistryError.TIMED_OUT,
+                    "the registry at " + address + " is not responding: " + e.getMessage()));
         }
     }
 }

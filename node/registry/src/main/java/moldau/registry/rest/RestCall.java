@@ -137,14 +137,14 @@ final class RestCall {
         boolean isLatest = isLatest(number);
         if (!isLatest && !(number.matches("\\d{1,10}") && Long.parseLong(number) > 0
                 && Long.parseLong(number) <= Integer.MAX_VALUE)) {
-            throw new RegistryError(RegistryError.INVALID_VERSION, "a version is a number from 1 on, or " + LATEST
-                    + ", not '" + number + "'");
+            throw new RegistryError(RegistryError.INVALID_VERSION,
+                    "the version must be a positive integer or " + LATEST + ", not '" + number + "'");
         }
         SubjectVersion latest = subjects().latest(subject, withDeleted);
         if (latest == null) throw RegistryError.noSubject(subject);
         SubjectVersion found = isLatest ? latest : subjects().version(subject, Integer.parseInt(number));
         if (found != null && (withDeleted || !found.isDeleted())) return found;
-        throw new RegistryError(RegistryError.NO_VERSION, "'" + subject + "' has no version " + number);
+        throw new RegistryError(RegistryError.NO_VERSION, "subject '" + subject + "' has no version " + number);
     }
 
     static boolean isLatest(String version) {
@@ -163,9 +163,9 @@ final class RestCall {
                     .filter(all -> all.stream().anyMatch(each -> SubjectNames.bare(each.subject()).equals(subject)))
                     .findFirst().orElse(found);
         }
-        if (found.isEmpty()) throw new RegistryError(RegistryError.NO_SCHEMA, "no schema has the id " + text);
+        if (found.isEmpty()) throw new RegistryError(RegistryError.NO_SCHEMA, "schema " + text + " was not found");
         List<SubjectVersion> readable = rights.readable(subjects(), found, SubjectVersion::subject);
-        if (readable.isEmpty()) throw SubjectRights.forbidden("read the schema " + id, "read");
+        if (readable.isEmpty()) throw SubjectRights.forbidden("read schema " + id, "read");
         return readable;
     }
 

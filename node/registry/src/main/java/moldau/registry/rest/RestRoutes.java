@@ -37,7 +37,7 @@ final class RestRoutes {
             return answer instanceof RestResponse whole ? whole : RestResponse.text(PlainJson.write(answer));
         }
         String path = "/" + String.join("/", call.path);
-        throw fitting.isEmpty() ? new RegistryError(RegistryError.NO_PATH, "the registry has nothing at " + path)
-                : new RegistryError(RegistryError.WRONG_METHOD, method + " is not for " + path);
+        throw fitting.isEmpty() ? new RegistryError(RegistryError.NO_PATH, "the registry has no resource at " + path)
+                : new RegistryError(RegistryError.WRONG_METHOD, "the method " + method + " is not allowed for " + path);
     }
 }

@@ -107,26 +107,26 @@ final class SubjectRights {
 
     void checkRead(Subjects subjects, String subject) {
         if (readable(subjects, List.of(subject), Objects::toString).isEmpty()) {
-            throw forbidden("read '" + subject + "'", "read");
+            throw forbidden("read subject '" + subject + "'", "read");
         }
     }
 
     /// @param isImport who chooses an id reaches beyond the subject
     void checkRegister(String subject, boolean isImport) {
         if (isImport) checkManage(SubjectNames.ALL);
-        if (!mayRegister(subject)) throw forbidden("register under '" + subject + "'", "write");
+        if (!mayRegister(subject)) throw forbidden("register a schema under subject '" + subject + "'", "write");
     }
 
     /// To delete, and to set configs and modes.
     void checkManage(String scope) {
         if (may(scope, AclOperation.WRITE, AclOperation.ALTER_CONFIGS)) return;
-        throw new RegistryError(RegistryError.FORBIDDEN, "you may not change this: it takes the right to write the"
-                + " topic " + SchemaStore.TOPIC + (topic(scope) == null ? "" : ", or to alter the configs of "
-                + topic(scope)));
+        throw new RegistryError(RegistryError.FORBIDDEN,
+                "you are not authorized to change this: you need the Write permission on topic " + SchemaStore.TOPIC
+                + (topic(scope) == null ? "" : ", or the AlterConfigs permission on" + " topic " + topic(scope)));
     }
 
     static RegistryError forbidden(String what, String right) {
-        return new RegistryError(RegistryError.FORBIDDEN, "you may not " + what + ": it takes the right to " + right
-                + " the topic that the subject is named after, or the topic " + SchemaStore.TOPIC);
+        return new RegistryError(RegistryError.FORBIDDEN, "you are not authorized to " + what + ": you need permission"
+                + " to " + right + " the topic that the subject is named after, or the topic " + SchemaStore.TOPIC);
     }
 }

@@ -50,7 +50,7 @@ final class SubjectSettingsApi {
         if (inherits(call) || call.subjects().config(scope(call)) != null) {
             return SubjectSettings.config(call.subjects(), scope(call)).all();
         }
-        throw new RegistryError(RegistryError.NO_CONFIG, "'" + scope(call) + "' has no config of its own");
+        throw new RegistryError(RegistryError.NO_CONFIG, "'" + scope(call) + "' has no subject-level config");
     }
 
     private static Object configure(RestCall call) {
@@ -75,7 +75,7 @@ final class SubjectSettingsApi {
         if (inherits(call) || call.subjects().mode(scope(call)) != null) {
             return Map.of(MODE, SubjectSettings.mode(call.subjects(), scope(call)));
         }
-        throw new RegistryError(RegistryError.NO_MODE, "'" + scope(call) + "' has no mode of its own");
+        throw new RegistryError(RegistryError.NO_MODE, "'" + scope(call) + "' has no subject-level mode");
     }
 
     private static Object setMode(RestCall call) {

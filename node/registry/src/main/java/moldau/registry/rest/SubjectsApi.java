@@ -119,8 +119,8 @@ final class SubjectsApi {
         try {
             return SchemaDefinition.of(body);
         } catch (IllegalArgumentException e) {
-            throw new RegistryError(RegistryError.INVALID_SCHEMA, e.getMessage()
-                    + ": expected such as {\"schemaType\": \"AVRO\", \"schema\": \"the schema as one string\"}");
+            throw new RegistryError(RegistryError.INVALID_SCHEMA, e.getMessage() + ": expected a body such as"
+                    + " {\"schemaType\": \"AVRO\", \"schema\": \"the schema as one string\"}");
         }
     }
 
@@ -140,7 +140,8 @@ final class SubjectsApi {
         if (call.subjects().latest(subject, call.flag(DELETED)) == null) throw RegistryError.noSubject(subject);
         SubjectVersion found = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE))
                 .existing(call.flag(DELETED));
-        if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA, "'" + subject + "' has no such schema");
+        if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA,
+                "the schema was not found in subject '" + subject + "'");
         return json(call, found);
     }
 

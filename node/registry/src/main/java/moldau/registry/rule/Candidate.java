@@ -123,7 +123,7 @@ public final class Candidate {
     private void conflicts(SubjectVersion version, CompatibilityLevel level, List<String> into) {
         String name = "version " + version.version();
         if (!version.definition().type().equals(sent.type())) {
-            into.add(name + " is of the type " + version.definition().type());
+            into.add(name + " has the schema type " + version.definition().type());
             return;
         }
         ParsedSchema old;
@@ -134,10 +134,12 @@ public final class Candidate {
             return;
         }
         if (level.isBackward()) {
-            parsed().whyUnreadable(old).forEach(why -> into.add("it cannot read what " + name + " writes: " + why));
+            parsed().whyUnreadable(old).forEach(why -> into.add(
+                    "the new schema cannot read data written with " + name + ": " + why));
         }
         if (level.isForward()) {
-            old.whyUnreadable(parsed()).forEach(why -> into.add(name + " cannot read what it writes: " + why));
+            old.whyUnreadable(parsed()).forEach(why -> into.add(
+                    name + " cannot read data written with the new schema: " + why));
         }
     }
 
@@ -164,12 +166,12 @@ public final class Candidate {
         boolean isImport = SubjectSettings.mode(subjects, subject) == RegistryMode.IMPORT;
         if (isImport == (id == NEXT)) {
             throw new RegistryError(RegistryError.NOT_PERMITTED, isImport
-                    ? "'" + subject + "' is in the mode IMPORT, in which a schema brings its id"
-                    : "a schema brings its id only in the mode IMPORT");
+                    ? "'" + subject + "' is in IMPORT mode, so the request must include the schema id"
+                    : "a schema id can be specified only in IMPORT mode");
         }
         if (subjects.size() + sent.size() > SIZE_MAX) {
-            throw new RegistryError(RegistryError.TOO_LARGE, "the registry holds " + (SIZE_MAX >> 20)
-                    + " MB of schemas and no more: delete some permanently");
+            throw new RegistryError(RegistryError.TOO_LARGE, "the registry has reached its limit of " + (SIZE_MAX >> 20)
+                    + " MB of schemas: permanently delete some schemas");
         }
         SubjectVersion last = subjects.latest(subject, true);
         int next = last == null ? 1 : after(last.version());
@@ -188,8 +190,8 @@ public final class Candidate {
                 && subject.equals(SubjectNames.in(SubjectNames.USUAL_CONTEXT, subject));
         if (isName) return;
         throw new RegistryError(RegistryError.INVALID_SUBJECT,
-                "'" + Printable.of(subject) + "' is no name of a subject:"
-                + " that has 1 to " + SUBJECT_CHARS_MAX + " characters that can be printed, and one context at most");
+                "'" + Printable.of(subject) + "' is not a valid subject name: a name has 1 to " + SUBJECT_CHARS_MAX
+                + " printable characters and at most one context");
     }
 
     /// Half of a surrogate pair does not outlive UTF-8.
@@ -208,9 +210,9 @@ public final class Candidate {
         }
         List<String> conflicts = conflicts();
         if (!conflicts.isEmpty()) {
-            throw new RegistryError(RegistryError.INCOMPATIBLE, "the schema is incompatible with '" + subject
-                    + "', whose level is " + SubjectSettings.level(subjects, subject) + ": "
-                    + String.join("; ", conflicts));
+            throw new RegistryError(RegistryError.INCOMPATIBLE,
+                    "the schema is incompatible with subject '" + subject + "' at compatibility level "
+                    + SubjectSettings.level(subjects, subject) + ": " + String.join("; ", conflicts));
         }
         SchemaDefinition kept = inherited().withText(parsed().text(normalize));
         // One schema has one id, under whichever subjects of a context it stands.
@@ -222,21 +224,22 @@ public final class Candidate {
 
     private static int after(int number) {
         if (number < Integer.MAX_VALUE) return number + 1;
-        throw new RegistryError(RegistryError.NOT_PERMITTED, "an import has used up the numbers: take another context");
+        throw new RegistryError(RegistryError.NOT_PERMITTED,
+                "an import has used the highest schema id or version: use another context");
     }
 
     private SubjectVersion imported(int id, int version) {
         SchemaDefinition kept = sent.withText(parsed().text(normalize));
         for (SubjectVersion other : subjects.withId(context, id)) {
             if (!isAlike(other.definition()) || !parsed().identity(normalize).equals(identity(other))) {
-                throw new RegistryError(RegistryError.NOT_PERMITTED, "the id " + id + " is that of another schema");
+                throw new RegistryError(RegistryError.NOT_PERMITTED, "the id " + id + " belongs to another schema");
             }
             kept = other.definition();
         }
         SubjectVersion there = subjects.version(subject, version);
         if (there != null && there.id() != id) {
-            throw new RegistryError(RegistryError.OTHER_ID, "version " + version + " of '" + subject + "' has the id "
-                    + there.id());
+            throw new RegistryError(RegistryError.OTHER_ID,
+                    "version " + version + " of '" + subject + "' already has the id " + there.id());
         }
         return new SubjectVersion(subject, version, id, kept, false);
     }

@@ -11,7 +11,7 @@ public enum CompatibilityLevel {
     public static CompatibilityLevel named(String name) {
         for (CompatibilityLevel each : values()) if (each.name().equals(name.toUpperCase(Locale.ROOT))) return each;
         throw new RegistryError(RegistryError.INVALID_LEVEL,
-                "'" + name + "' is none of the levels " + List.of(values()));
+                "'" + name + "' is not a compatibility level: expected one of " + List.of(values()));
     }
 
     boolean isBackward() {

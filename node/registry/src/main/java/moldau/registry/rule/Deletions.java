@@ -47,15 +47,15 @@ public final class Deletions {
 
     public static Ruling<String> context(Subjects subjects, String context) {
         if (context.equals(SubjectNames.USUAL_CONTEXT) || subjects.all().anyMatch(it -> it.context().equals(context))) {
-            throw new RegistryError(RegistryError.CONTEXT_NOT_EMPTY, "the context '" + context + "' is in use");
+            throw new RegistryError(RegistryError.CONTEXT_NOT_EMPTY, "the context '" + context + "' is not empty");
         }
         boolean isThere = subjects.contexts().contains(context);
         return new Ruling<>(isThere ? subjects.tombstones(SchemaRecord.contextKey(context)) : List.of(), context);
     }
 
     private static RegistryError wrongStep(int code, String what, boolean permanent) {
-        return new RegistryError(code, what + (permanent ? " is in use: delete it softly first"
-                : " is deleted softly already: what is left is to delete it permanently"));
+        return new RegistryError(code, what + (permanent ? " must be soft-deleted before it can be permanently deleted"
+                : " is already soft-deleted: add permanent=true to delete it permanently"));
     }
 
     /// A version that is deleted softly still needs its references for its records to be read.
@@ -65,8 +65,8 @@ public final class Deletions {
                 && !going.contains(each)).forEach(user -> {
                     for (SubjectVersion each : going) {
                         if (!user.refersTo(each)) continue;
-                        throw new RegistryError(RegistryError.REFERRED_TO, named(user) + " refers to " + named(each)
-                                + ": delete that first" + (user.isDeleted() ? ", permanently" : ""));
+                        throw new RegistryError(RegistryError.REFERRED_TO, named(user) + " references " + named(each)
+                                + ": delete the referencing version first" + (user.isDeleted() ? ", permanently" : ""));
                     }
                 });
     }

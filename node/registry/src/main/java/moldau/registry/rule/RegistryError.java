@@ -41,7 +41,7 @@ public final class RegistryError extends RuntimeException {
     }
 
     public static RegistryError noSubject(String subject) {
-        return new RegistryError(NO_SUBJECT, "there is no subject '" + Printable.of(subject) + "'");
+        return new RegistryError(NO_SUBJECT, "subject '" + Printable.of(subject) + "' was not found");
     }
 
     public int code() {

@@ -14,6 +14,7 @@ public enum RegistryMode {
 
     public static RegistryMode named(String name) {
         for (RegistryMode each : values()) if (each.name().equals(name.toUpperCase(Locale.ROOT))) return each;
-        throw new RegistryError(RegistryError.INVALID_MODE, "'" + name + "' is none of the modes " + List.of(values()));
+        throw new RegistryError(RegistryError.INVALID_MODE,
+                "'" + name + "' is not a mode: expected one of " + List.of(values()));
     }
 }

@@ -49,8 +49,8 @@ public final class SchemaCache {
     }
 
     static RegistryError invalid(SchemaDefinition definition, IllegalArgumentException why) {
-        return new RegistryError(RegistryError.INVALID_SCHEMA, "this is no schema of the type " + definition.type()
-                + ": " + why.getMessage());
+        return new RegistryError(RegistryError.INVALID_SCHEMA,
+                "invalid " + definition.type() + " schema: " + why.getMessage());
     }
 
     private static void gather(SchemaDefinition definition, String context,
@@ -58,7 +58,8 @@ public final class SchemaCache {
         for (SchemaDefinition.Use each : definition.references()) {
             if (!seen.add(each.name())) continue;
             if (seen.size() > REFERENCES_MAX) {
-                throw new RegistryError(RegistryError.TOO_LARGE, "it has more than " + REFERENCES_MAX + " references");
+                throw new RegistryError(RegistryError.TOO_LARGE,
+                        "the schema has more than " + REFERENCES_MAX + " references");
             }
             String subject = SubjectNames.in(context, each.subject());
             SubjectVersion found = versions.apply(subject, each.version());
@@ -69,9 +70,9 @@ public final class SchemaCache {
     }
 
     static RegistryError missing(SchemaDefinition.Use reference) {
-        return new RegistryError(RegistryError.INVALID_SCHEMA, "its reference '" + reference.name() + "' is to "
+        return new RegistryError(RegistryError.INVALID_SCHEMA, "the reference '" + reference.name() + "' points to "
                 + (reference.version() < 0 ? "" : "version " + reference.version() + " of ") + "'" + reference.subject()
-                + "', which is not there");
+                + "', which does not exist");
     }
 
     private ParsedSchema keep(Texts texts, ParsedSchema parsed) {

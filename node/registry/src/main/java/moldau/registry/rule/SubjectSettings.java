@@ -64,7 +64,7 @@ public final class SubjectSettings {
     static void checkWritable(Subjects subjects, String scope) {
         RegistryMode mode = mode(subjects, scope);
         if (mode == RegistryMode.READWRITE || mode == RegistryMode.IMPORT) return;
-        throw new RegistryError(RegistryError.NOT_PERMITTED, named(scope) + " is in the mode " + mode);
+        throw new RegistryError(RegistryError.NOT_PERMITTED, named(scope) + " is in " + mode + " mode");
     }
 
     private static String named(String scope) {
@@ -83,12 +83,12 @@ public final class SubjectSettings {
         for (String each : List.of(ALIAS, GROUP)) if (wanted.has(each)) config.put(each, wanted.text(each));
         for (String each : List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet")) {
             if (!wanted.has(each)) continue;
-            throw new RegistryError(RegistryError.NOT_PERMITTED, "this registry does not apply " + each
-                    + ": send metadata and rules with each schema");
+            throw new RegistryError(RegistryError.NOT_PERMITTED,
+                    "this registry does not support " + each + ": send metadata and rule sets with each schema");
         }
         if (Stream.of(WANTED_LEVEL, NORMALIZE, ALIAS, GROUP).noneMatch(wanted::has)) {
-            throw new RegistryError(RegistryError.INVALID_LEVEL, "nothing is set: expected such as {\"" + WANTED_LEVEL
-                    + "\": \"FULL\"}");
+            throw new RegistryError(RegistryError.INVALID_LEVEL,
+                    "the request sets nothing: expected a body such as {\"" + WANTED_LEVEL + "\": \"FULL\"}");
         }
         boolean isSame = config.equals(subjects.config(scope));
         return new Ruling<>(isSame ? List.of() : List.of(SchemaRecord.config(scope, config)), wanted.all());
@@ -107,8 +107,8 @@ public final class SubjectSettings {
     public static Ruling<RegistryMode> setMode(Subjects subjects, String scope, RegistryMode mode, boolean force) {
         boolean beginsImport = mode == RegistryMode.IMPORT && mode(subjects, scope) != mode;
         if (beginsImport && !force && subjects.names(false).stream().anyMatch(it -> SubjectNames.covers(scope, it))) {
-            throw new RegistryError(RegistryError.NOT_PERMITTED, named(scope) + " has schemas: an import begins where"
-                    + " there are none, or by force");
+            throw new RegistryError(RegistryError.NOT_PERMITTED,
+                    named(scope) + " already has schemas: IMPORT mode requires that there are none, or force=true");
         }
         return new Ruling<>(List.of(SchemaRecord.mode(scope, mode.name())), mode);
     }

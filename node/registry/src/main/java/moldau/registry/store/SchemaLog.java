@@ -55,8 +55,8 @@ final class SchemaLog {
         MetadataResponse.Topic topic = admin.get().topic(TOPIC);
         if (topic == null) return null;
         if (topic.partitions().size() != 1) {
-            throw new Refused(Errors.INVALID_PARTITIONS, "topic " + TOPIC, "it has " + topic.partitions().size()
-                    + " partitions, and the topic of a registry has one");
+            throw new Refused(Errors.INVALID_PARTITIONS, "topic " + TOPIC, "the topic has " + topic.partitions().size()
+                    + " partitions, but the schema registry needs exactly one");
         }
         int leader = topic.partitions().getFirst().leaderId();
         if (leader < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, "topic " + TOPIC, null);
@@ -85,14 +85,14 @@ final class SchemaLog {
             throw e;
         }
         if (!policy.contains("delete")) return;
-        throw new Refused(Errors.INVALID_CONFIG, "topic " + TOPIC, "it would lose schemas by their age: set "
-                + POLICY + "=compact");
+        throw new Refused(Errors.INVALID_CONFIG, "topic " + TOPIC,
+                "retention would delete schemas from this topic: set " + POLICY + "=compact");
     }
 
     /// @param which [Admin#EARLIEST], or [Admin#LATEST] for the end of what is committed
     long offset(long which) {
         Admin.Position found = admin.get().offsetsAtOnce(Map.of(PARTITION, which), (byte) 0).get(PARTITION);
-        if (found == null) throw new Unreachable("the leader of " + TOPIC + " does not answer");
+        if (found == null) throw new Unreachable("the leader of " + TOPIC + " is not responding");
         return found.offset();
     }
 
@@ -136,8 +136,9 @@ final class SchemaLog {
         ProduceResponse.Partition result = answer.responses().getFirst().partitionResponses().getFirst();
         if (result.errorCode() == ConditionalBatch.NOT_THERE) return false;
         if (result.errorCode() == Errors.INVALID_RECORD) {
-            throw new Refused(Errors.INVALID_RECORD, "topic " + TOPIC, "its leader, broker " + place.leader + ", cannot"
-                    + " keep writers of schemas apart: move the topic to nodes of Moldau that have the registry");
+            throw new Refused(Errors.INVALID_RECORD, "topic " + TOPIC,
+                    "the topic's leader, broker " + place.leader + ", does not support the registry's conditional"
+                    + " writes: reassign the topic to Moldau brokers that have the registry");
         }
         Refused.check(result.errorCode(), "topic " + TOPIC, result.errorMessage());
         assert result.baseOffset() == offset : result.baseOffset() + " for " + offset;

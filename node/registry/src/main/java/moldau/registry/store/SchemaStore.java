@@ -135,14 +135,15 @@ public final class SchemaStore {
         if (ruling.records().isEmpty()) return ruling;
         if (now.place == null) {
             log.create();
-            throw new Unreachable(TOPIC + " is being made");
+            throw new Unreachable("the topic " + TOPIC + " is being created");
         }
         if (!now.place.topicId().equals(checked)) log.checkKept();
         checked = now.place.topicId();
         unanswered.add(new Attempt<>(now.end, ruling));
         if (log.append(now.place, now.end, ruling.records())) return ruling;
         unanswered.removeLast();
-        throw new Unreachable("others write to " + TOPIC + " without a pause, or its replicas do not keep up");
+        throw new Unreachable(
+                "could not write to " + TOPIC + ": other writers keep changing it, or its replicas are lagging");
     }
 
     private boolean isThere(Read now, Attempt<?> attempt) {

@@ -54,7 +54,7 @@ public final class Subjects {
             try {
                 next.apply(each);
             } catch (IllegalArgumentException e) {
-                LOG.warn("A record of {} is passed over, {}: {}", SchemaLog.TOPIC, Printable.of(each.key()),
+                LOG.warn("Skipped a record of {} ({}): {}", SchemaLog.TOPIC, Printable.of(each.key()),
                         Printable.of(e.getMessage()));
             }
         }

@@ -197,7 +197,7 @@ class FormatsTest {
         assertEquals(whole, json(order, hex(order, whole, "Order")));
         assertRefused("Cannot find field: nope", () -> hex(order, "{'nope':1}", "Order"));
         assertRefused("does not have", () -> json(order, "0212"));
-        assertRefused("'money.proto' is none of its references", () -> parse(SchemaType.PROTOBUF, ORDER));
+        assertRefused("'money.proto' is not among the schema's references", () -> parse(SchemaType.PROTOBUF, ORDER));
         assertRefused("Nope", () -> parse(SchemaType.PROTOBUF, "message M { optional Nope a = 1; }"));
     }
 
@@ -230,10 +230,10 @@ class FormatsTest {
         assertTrue(order.text(false).contains("\"type\":\"shop.Who\""), "a reference is not spelt out");
         assertRefused("total must be a number of 6 digits", () -> hex(order, "{'total':0.001,'to':'ME'}", null));
         assertRefused("to is missing", () -> hex(order, "{'total':1}", null));
-        assertRefused("totl is no field", () -> hex(order, "{'totl':1}", null));
+        assertRefused("totl is not a field", () -> hex(order, "{'totl':1}", null));
         assertRefused("to must be one of [ME, YOU]", () -> hex(order, "{'total':1,'to':'HE'}", null));
         assertRefused("ends before", () -> json(order, "feffffff0f"));
-        assertRefused("goes on", () -> json(order, "04303902d00f00060200"));
+        assertRefused("extra bytes", () -> json(order, "04303902d00f00060200"));
         assertRefused("more than", () -> json(parse(SchemaType.AVRO, "{'type':'array','items':'null'}"), "feffffff07"));
     }
 
@@ -247,7 +247,7 @@ class FormatsTest {
         assertEquals("{'to':'me'}", json(order, hex(order, "{ 'to': 'me' }", null)));
         assertRefused("/to", () -> hex(order, "{'to':1}", null));
         assertRefused("/type", () -> parse(SchemaType.JSON, "{'type':'text'}").checkNew());
-        assertRefused("points at nothing", () -> parse(SchemaType.JSON, "{'$ref':'#/nope'}"));
+        assertRefused("cannot be resolved", () -> parse(SchemaType.JSON, "{'$ref':'#/nope'}"));
     }
 
     @Test
@@ -294,9 +294,9 @@ class FormatsTest {
         for (String each : List.of("'type':'string','default':null", "'type':'int','default':'0'",
                 "'type':'R','default':{}")) {
             ParsedSchema reader = avroRecord("{'name':'a'," + each + "}");
-            assertTrue(reader.whyUnreadable(avroRecord("")).toString().contains("does not fit"), each);
+            assertTrue(reader.whyUnreadable(avroRecord("")).toString().contains("does not match"), each);
             assertEquals(List.of(), reader.whyUnreadable(avroRecord("{'name':'a'," + each + ",'doc':''}")));
-            assertRefused("default does not fit", () -> hex(reader, "{}", null));
+            assertRefused("default does not match", () -> hex(reader, "{}", null));
         }
     }
 
@@ -321,7 +321,7 @@ class FormatsTest {
     @Test
     void protobufTakesNoDayThatThereIsNot() {
         ParsedSchema order = parse(SchemaType.PROTOBUF, ORDER, "money.proto", MONEY);
-        assertRefused("is no time", () -> hex(order, "{'at':'2026-02-30T00:00:00Z'}", "Order"));
+        assertRefused("is not a timestamp", () -> hex(order, "{'at':'2026-02-30T00:00:00Z'}", "Order"));
         assertRefused("does not have", () -> json(order, "040202"));
     }
 
@@ -342,7 +342,7 @@ class FormatsTest {
         assertEquals(List.of(), doubling("{'name':'a','type':'long'}").whyUnreadable(numbers));
         assertRefused("too many", () -> hex(doubling("{'name':'a','type':'null','default':null},"
                 + "{'name':'b','type':'string','default':'" + "b".repeat(10_000) + "'}"), "{}", null));
-        assertRefused("MB of JSON", () -> json(parse(SchemaType.AVRO, "{'type':'array','items':{'type':'record',"
+        assertRefused("MB as JSON", () -> json(parse(SchemaType.AVRO, "{'type':'array','items':{'type':'record',"
                 + "'name':'R','fields':[{'type':'null','name':'" + "a".repeat(10_000) + "'}]}}"), "80800200"));
     }
 
@@ -351,7 +351,7 @@ class FormatsTest {
         String pattern = "'(.*a){30}b'";
         String text = "'" + "a".repeat(60) + "'";
         assertRefused("too many steps", () -> hex(parse(SchemaType.JSON, "{'pattern':" + pattern + "}"), text, null));
-        assertEquals(List.of("#: the schemas are too involved to be compared"),
+        assertEquals(List.of("#: the schemas are too complex to compare"),
                 parse(SchemaType.JSON, "{'patternProperties':{" + pattern + ":false}}")
                         .whyUnreadable(parse(SchemaType.JSON, "{'properties':{" + text + ":{}}}")));
         var doubling = new StringBuilder("{'$ref':'#/definitions/0','definitions':{");
@@ -367,7 +367,7 @@ class FormatsTest {
         assertRefused("nested", () -> parse(SchemaType.PROTOBUF, "message M {".repeat(101) + "}".repeat(101)));
         ParsedSchema schema = parse(SchemaType.PROTOBUF, "syntax='proto3'; import 'google/protobuf/any.proto';"
                 + " message M { google.protobuf.Any a = 1; repeated M m = 2; int32 " + "n".repeat(10_000) + " = 3; }");
-        assertRefused("MB of JSON", () -> json(schema, "00" + "1200".repeat(2_000)));
+        assertRefused("MB as JSON", () -> json(schema, "00" + "1200".repeat(2_000)));
         Any any = Any.getDefaultInstance();
         for (int i = 0; i < 300; i++) any = Any.pack(any);
         String field = HexFormat.of().formatHex(BytesValue.of(any.toByteString()).toByteArray());
@@ -384,13 +384,14 @@ class FormatsTest {
                 for (String schema : List.of("{'$ref':'%s'}",
                         "{'$schema':'https://json-schema.org/draft/2020-12/schema','$dynamicRef':'%s#a'}",
                         "{'$ref':'#/default','default':{'$ref':'%s'}}")) {
-                    assertRefused("nothing is fetched",
+                    assertRefused("URLs are not fetched",
                             () -> hex(parse(SchemaType.JSON, schema.formatted(address)), "1", null));
                 }
                 assertEquals("31", hex(parse(SchemaType.JSON, "{'$schema':'" + address + "'}"), "1", null));
-                assertRefused("none of its references", () -> parse(SchemaType.PROTOBUF, "import '" + address + "';"));
+                assertRefused("not among the schema's", () -> parse(SchemaType.PROTOBUF, "import '" + address + "';"));
             }
-            assertRefused("nothing is fetched", () -> parse(SchemaType.JSON, "{'$id':'" + site + "','$ref':'a.json'}"));
+            assertRefused("URLs are not fetched",
+                    () -> parse(SchemaType.JSON, "{'$id':'" + site + "','$ref':'a.json'}"));
             assertNull(server.accept());
         }
     }

@@ -82,18 +82,17 @@ final class Findings {
 
     private void group(GroupSurvey.Fare it, long nowMs, Set<String> open, List<Warning> to) {
         Past first = trend(groups, it.group(), new Past(nowMs, it.lag(), it.leftMs()), GROUP_TREND_MS).getFirst();
-        String nobody = it.hasMembers() ? "" : " Nobody is reading.";
+        String nobody = it.hasMembers() ? "" : " The group has no active members.";
         long grown = it.lag() - first.amount;
         boolean fallsBehind = open.contains(id(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER))
                 ? it.behindMs() > LATE_MS / 2 && grown >= 0
                 : it.behindMs() > LATE_MS && grown > 0;
         if (fallsBehind) {
             to.add(warning(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER,
-                    "Group " + it.group() + (grown > 0 ? " falls behind" : " does not catch up"),
-                    "It is " + span(it.behindMs()) + " behind, with " + many(it.lag(), "record") + " to read"
-                            + (grown > 0 ? ": " + number(grown) + " more than " + span(nowMs - first.atMs)
-                                    + " ago." : ".")
-                            + nobody));
+                    "Group " + it.group() + (grown > 0 ? " is falling behind" : " is not catching up"),
+                    "It is " + span(it.behindMs()) + " behind, with a lag of " + many(it.lag(), "record")
+                    + (grown > 0 ? ": " + number(grown) + " more than " + span(nowMs - first.atMs) + " ago." : ".")
+                    + nobody));
         }
         // A topic that keeps little has always little left, even for who keeps up: half of it must be used up.
         long nearMs = Math.min(LOSS_MS, it.behindMs());
@@ -103,8 +102,8 @@ final class Findings {
         if (it.leftMs() >= 0 && isOvertaken) {
             to.add(warning(WarningRule.RETENTION_OVERTAKES, it.group(), Warning.CLUSTER,
                     "Group " + it.group() + " is about to lose records",
-                    "Retention may delete what it has not read "
-                            + (it.leftMs() == 0 ? "at any moment." : "in " + span(it.leftMs()) + ".") + nobody));
+                    "Retention may delete records that the group has not consumed "
+                    + (it.leftMs() == 0 ? "at any moment." : "in " + span(it.leftMs()) + ".") + nobody));
         }
     }
 
@@ -116,7 +115,7 @@ final class Findings {
         int slack = open.contains(id) ? 2 : 1;
         String whose = "The disk of node " + it.node();
         String room = size(it.freeBytes()) + " of " + size(it.totalBytes()) + " are free in " + it.directory();
-        String remedy = " Shorten the retention of topics, move replicas, or add room.";
+        String remedy = " Reduce the retention of topics, reassign replicas, or add disk space.";
         if (it.freeBytes() < slack * Math.min(FULL_BYTES, it.totalBytes() / 100)) {
             to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),
                     whose + (it.freeBytes() == 0 ? " is full" : " is nearly full"), room + "." + remedy));
@@ -129,7 +128,7 @@ final class Findings {
             if (perMs <= 0 || it.freeBytes() / perMs >= reach * diskMs) return;
             to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),
                     whose + " will be full in " + span((long) (it.freeBytes() / perMs)),
-                    room + ", and " + size((long) (perMs * HOUR_MS)) + " go in an hour." + remedy));
+                    room + ", and usage grows by " + size((long) (perMs * HOUR_MS)) + " per hour." + remedy));
         }
     }
 
@@ -140,16 +139,16 @@ final class Findings {
     private static Warning replicas(MissingReplicas it) {
         String nodes = it.nodes().stream().map(String::valueOf).collect(Collectors.joining(", "));
         return warning(WarningRule.REPLICAS_MISSING, "", Warning.CLUSTER,
-                many(it.partitions(), "partition") + (it.partitions() == 1 ? " misses" : " miss") + " a copy",
-                "Copies on " + (it.nodes().size() == 1 ? "node " : "nodes ") + nodes + " are not in sync."
-                        + (it.leaderless() == 0 ? "" : " Nobody leads " + many(it.leaderless(), "partition") + "."));
+                many(it.partitions(), "partition") + (it.partitions() == 1 ? " is" : " are") + " under-replicated",
+                "Replicas on " + (it.nodes().size() == 1 ? "node " : "nodes ") + nodes + " are not in sync."
+                + (it.leaderless() == 0 ? "" : " There is no leader for " + many(it.leaderless(), "partition") + "."));
     }
 
     private Warning certificate(String listener, long leftMs) {
         return warning(WarningRule.CERTIFICATE_ENDS, listener, node,
-                "A certificate of node " + node + (leftMs < 0 ? " has ended" : " ends in " + span(leftMs)),
-                "Clients refuse the listener " + listener + " without a valid one. Exchange its key store, or run"
-                        + " moldau server renew.");
+                "A TLS certificate of node " + node + (leftMs < 0 ? " has expired" : " expires in " + span(leftMs)),
+                "Clients cannot connect to listener " + listener + " without a valid certificate. Replace its keystore,"
+                + " or run moldau server renew.");
     }
 
     private static Warning warning(WarningRule rule, String subject, int node, String title, String detail) {

@@ -37,13 +37,13 @@ public final class NodeWatch implements AutoCloseable {
     private static final Duration CLOSING = Duration.ofSeconds(1);
 
     private static final Metric OPEN = Metric.attribute(
-            "moldau", "", "warnings_open", "Warnings of a rule that this node tells and that are not over");
+            "moldau", "", "warnings_open", "Active warnings of this node, by type");
     private static final Metric WARNING = Metric.attribute(
-            "moldau", "", "warning", "1 for each warning that this node tells and that is not over");
+            "moldau", "", "warning", "1 for each active warning of this node");
     private static final Metric FREE = Metric.attribute(
-            "moldau", "", "disk_free_bytes", "Room that is left on the disk of a data directory");
+            "moldau", "", "disk_free_bytes", "Free bytes on the disk of a log directory");
     private static final Metric TOTAL = Metric.attribute(
-            "moldau", "", "disk_total_bytes", "The size of the disk of a data directory");
+            "moldau", "", "disk_total_bytes", "Total bytes on the disk of a log directory");
 
     /// What other threads are shown of the last look.
     private record Seen(long atMs, List<Warning> holding, List<Warning> ours, List<Observation.DiskRoom> disks) {}
@@ -105,7 +105,8 @@ public final class NodeWatch implements AutoCloseable {
                 try {
                     if (node.ready().isDone()) look(System.currentTimeMillis());
                 } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
-                    if (closed.getCount() > 0) LOG.warn("A look at the node failed; its history has a gap", e);
+                    if (closed.getCount() > 0) LOG.warn(
+                            "Could not sample the node's state, so its history has a gap", e);
                 }
             }
         } catch (InterruptedException e) {
@@ -136,7 +137,7 @@ public final class NodeWatch implements AutoCloseable {
             refusal = e;
         }
         if (refusal != null && !isDiskRefusing) {
-            LOG.warn("History and warnings are not saved until the disk takes them: {}", refusal.getMessage());
+            LOG.warn("Could not write history and warnings to disk, and will retry: {}", refusal.getMessage());
         }
         isDiskRefusing = refusal != null;
     }

@@ -10,7 +10,7 @@ import tools.jackson.core.json.JsonFactory;
 /// That a warning has begun, or is over.
 record Notice(Warning warning, boolean isEnd, long atMs) {
     String text() {
-        return isEnd ? "Over: " + warning.title() + "." : warning.title() + ". " + warning.detail();
+        return isEnd ? "Resolved: " + warning.title() + "." : warning.title() + ". " + warning.detail();
     }
 
     /// The text for a chat, in which a name that a client chose must stay plain text. Slack reads `<...>` as a link or

@@ -71,8 +71,9 @@ final class NoticePost implements AutoCloseable {
                 out.write(letter.json);
             }
             int status = http.getResponseCode();
-            if (status >= 500 || status == 408 || status == 429) throw new IOException("it answers " + status);
-            if (status / 100 != 2) LOG.warn("{} refuses a warning with {}: is the address right?", url.getHost(),
+            if (status >= 500 || status == 408 || status == 429) throw new IOException("HTTP status " + status);
+            if (status / 100 != 2) LOG.warn(
+                    "{} rejected a warning with HTTP status {}. Check moldau.warnings.url.", url.getHost(),
                     status);
         } finally {
             http.disconnect();
@@ -93,7 +94,8 @@ final class NoticePost implements AutoCloseable {
 
     void send(String id, byte[] json) {
         while (!waiting.offer(new Letter(id, json))) {
-            if (waiting.poll() != null) LOG.warn("A warning for {} is dropped: {} others wait", name, WAITING_MAX);
+            if (waiting.poll() != null) LOG.warn(
+                    "Dropped a warning for {}, because {} warnings are already waiting to be sent", name, WAITING_MAX);
         }
     }
 
@@ -116,7 +118,7 @@ final class NoticePost implements AutoCloseable {
             receiver.take(letter);
             return true;
         } catch (IOException | ExecutionException | RuntimeException e) {
-            if (isFirstTry && !isClosed) LOG.warn("A warning did not reach {}, and is tried again: {}", name,
+            if (isFirstTry && !isClosed) LOG.warn("Could not send a warning to {}, and will retry: {}", name,
                     e.getMessage());
             return false;
         }

@@ -24,11 +24,13 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
     static WarningSettings of(Settings settings) {
         String topic = settings.get(MOLDAU_WARNINGS_TOPIC);
         String wrong = topic.isEmpty() ? null : TopicNames.check(topic);
-        if (wrong != null) throw SettingsRefused.because(MOLDAU_WARNINGS_TOPIC.key() + " names no topic: " + wrong);
+        if (wrong != null) throw SettingsRefused.because(
+                MOLDAU_WARNINGS_TOPIC.key() + " is not a valid topic name: " + wrong);
         List<String> off = settings.get(MOLDAU_WARNINGS_OFF);
         for (String each : off) {
             if (WarningRule.of(each.split(":", 2)[0]) != null) continue;
-            throw SettingsRefused.because(MOLDAU_WARNINGS_OFF.key() + " names '" + each + "', but the rules are "
+            throw SettingsRefused.because(
+                    MOLDAU_WARNINGS_OFF.key() + " contains the unknown warning '" + each + "'. The warnings are "
                     + String.join(", ", Arrays.stream(WarningRule.values()).map(WarningRule::word).toList()));
         }
         String url = settings.find(MOLDAU_WARNINGS_URL).map(Secret::reveal).orElse("").strip();
@@ -45,7 +47,7 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
             // Its words would show the secret.
         }
         throw SettingsRefused.because(
-                MOLDAU_WARNINGS_URL.key() + " is no web address, such as https://chat.example/hooks/abc");
+                MOLDAU_WARNINGS_URL.key() + " must be an HTTP or HTTPS URL, such as https://chat.example/hooks/abc");
     }
 
     boolean isOff(Warning warning) {

@@ -99,7 +99,7 @@ class NodeWatchTest {
                 assertEquals(List.of("bill \"ing\""),
                         watch.memory().warnings().get().stream().map(Warning::subject).toList());
                 begin = posted.take();
-                assertTrue(begin.startsWith("{\"text\":\"Group bill \\\"ing\\\" falls behind. It is 6"),
+                assertTrue(begin.startsWith("{\"text\":\"Group bill \\\"ing\\\" is falling behind. It is 6"),
                         begin);
                 assertEquals(List.of(begin), read(consumer, admin, 1));
             }

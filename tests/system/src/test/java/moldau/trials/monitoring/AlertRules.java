@@ -7,35 +7,35 @@ final class AlertRules {
     record Alert(String name, String severity, int minutes, String query, String summary) {}
 
     static final List<Alert> ALL = List.of(
-            critical("NodeDown", 1, "up{job=\"moldau\"} == 0", "The node does not answer."),
+            critical("NodeDown", 1, "up{job=\"moldau\"} == 0", "The node is not responding."),
             critical("NoSingleController", 1,
                     "sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) != 1",
-                    "Topics and leaders cannot change: see moldau quorum status."),
+                    "The cluster does not have exactly one active controller. Run moldau quorum status."),
             critical("PartitionsWithoutLeader", 1, "kafka_controller_kafkacontroller_offlinepartitionscount > 0",
-                    "Partitions can be neither written nor read."),
+                    "Partitions are offline: clients cannot produce to them or consume from them."),
             critical("TooFewReplicasInSync", 1, "kafka_server_replicamanager_underminisrpartitioncount > 0",
-                    "Writes with acks=all are refused."),
+                    "Partitions are below min.insync.replicas, so writes with acks=all are rejected."),
             critical("DirectoryFailed", 0, "kafka_log_logmanager_offlinelogdirectorycount > 0",
-                    "A data directory is offline: the log of the node says why."),
+                    "A log directory is offline. See the node's log for the cause."),
             critical("UncleanElection", 0,
                     "increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0",
-                    "A leader was elected that may lack acknowledged records."),
+                    "An unclean leader election took place. Acknowledged records may be lost."),
             critical("DiskFills", 0, warned("disk-fills"),
                     "The disk of {{ $labels.subject }} is full, or will be soon."),
             critical("GroupAboutToLoseRecords", 0, warned("retention-overtakes"),
-                    "Retention will delete what {{ $labels.subject }} has not read."),
+                    "Retention will delete records that group {{ $labels.subject }} has not consumed."),
             warning("CertificateEnds", 0, warned("certificate-ends"),
-                    "The certificate of the listener {{ $labels.subject }} ends within two weeks."),
+                    "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."),
             warning("GroupFallsBehind", 0, warned("group-falls-behind"),
-                    "More is written than {{ $labels.subject }} reads."),
+                    "The consumer lag of group {{ $labels.subject }} is growing."),
             warning("GroupBehind", 10, "max by (job, consumergroup) (kafka_consumergroup_lag_seconds) > 300",
-                    "{{ $labels.consumergroup }} reads records that are over five minutes old."),
+                    "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."),
             warning("ReplicasBehind", 10, "kafka_server_replicamanager_underreplicatedpartitions > 0",
-                    "Partitions have fewer copies than they should."),
+                    "Partitions are under-replicated."),
             warning("LoopsBusy", 10, "kafka_network_socketserver_networkprocessoravgidlepercent < 0.2",
-                    "The node is near the end of its CPU: raise moldau.loops or add a broker."),
+                    "The event loops are over 80% busy. Raise moldau.loops or add a broker."),
             warning("FewFilesLeft", 10, "process_open_fds{job=\"moldau\"} / process_max_fds > 0.9",
-                    "Raise the limit of open files."));
+                    "The node uses over 90% of its file descriptors. Raise the limit."));
 
     private AlertRules() {}
 

@@ -75,12 +75,12 @@ class TokensTest {
         String good = claims("kafka", "https://issuer", 600);
         assertIn(token("RS256", "one", good, issuer));
 
-        assertOut(token("RS256", "one", good, keys()), "not signed by a key of the issuer");
-        assertOut(token("none", "one", good, issuer), "not signed by a key of the issuer");
-        assertOut(token("HS256", "one", good, issuer), "not signed by a key of the issuer");
-        assertOut(token("RS256", "two", good, issuer), "not signed by a key of the issuer");
-        assertOut(token("RS256", "one", claims("others", "https://issuer", 600), issuer), "is for somebody else");
-        assertOut(token("RS256", "one", claims("kafka", "https://evil", 600), issuer), "issued by somebody else");
+        assertOut(token("RS256", "one", good, keys()), "not signed with a key of the issuer");
+        assertOut(token("none", "one", good, issuer), "not signed with a key of the issuer");
+        assertOut(token("HS256", "one", good, issuer), "not signed with a key of the issuer");
+        assertOut(token("RS256", "two", good, issuer), "not signed with a key of the issuer");
+        assertOut(token("RS256", "one", claims("others", "https://issuer", 600), issuer), "the expected audience");
+        assertOut(token("RS256", "one", claims("kafka", "https://evil", 600), issuer), "the expected issuer");
         assertOut(token("RS256", "one", claims("kafka", "https://issuer", -60), issuer), "has expired");
     }
 

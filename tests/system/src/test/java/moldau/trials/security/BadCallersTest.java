@@ -180,7 +180,7 @@ class BadCallersTest {
         refusedByOurs(settings, "it does not accept our certificate, or misses one");
 
         String log = node.text().substring(before);
-        assertTrue(log.contains("on the listener CERTIFIED: " + row.told), log);
+        assertTrue(log.contains("on listener CERTIFIED failed: " + row.told), log);
     }
 
     @ParameterizedTest

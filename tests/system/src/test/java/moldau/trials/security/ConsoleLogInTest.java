@@ -190,6 +190,18 @@ class ConsoleLogInTest {
         }
     }
 
+    /// The certificate of the test expires tomorrow, which the node reports within ten seconds.
+    @Test
+    @Tag("long")
+    void warningsAboutTheNodeNeedDescribeOnTheCluster() throws Exception {
+        try (var bob = new Visitor(); var admin = new Visitor()) {
+            bob.logIn("bob", "b");
+            admin.logIn("admin", PASSWORD);
+            while (!admin.get("/api/summary").body().contains("certificate-ends")) Thread.sleep(100);
+            assertTrue(bob.get("/api/summary").body().endsWith("\"warnings\":[]}"));
+        }
+    }
+
     @Test
     void whoWritesATopicRegistersItsSchemasAndNoOthers() throws Exception {
         String admin = "admin:" + PASSWORD;

@@ -181,7 +181,7 @@ class TlsTest {
             assertThrows(RuntimeException.class, admin::topics);
         }
 
-        node.awaitLine("on the listener SSL: it does not speak TLS here but something else, such as plain text");
+        node.awaitLine("on listener SSL failed: it does not speak TLS here but something else, such as plain text");
     }
 
     private static Map<String, Object> theirs(Pems trusted) {

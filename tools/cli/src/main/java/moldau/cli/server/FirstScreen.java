@@ -21,11 +21,11 @@ final class FirstScreen {
         String more = kafka.endsWith(":9092") ? "" : " -b " + kafka;
         String moldau = System.getenv().getOrDefault("MOLDAU_COMMAND", "moldau");
         out.println(Version.text());
-        out.println("  data   " + Path.of(node.settings().logDirs().getFirst()).toAbsolutePath());
-        out.println("  Kafka  " + kafka);
-        server.consoleAddress().ifPresent(pages -> out.println("  pages  " + pages));
+        out.println("  data     " + Path.of(node.settings().logDirs().getFirst()).toAbsolutePath());
+        out.println("  Kafka    " + kafka);
+        server.consoleAddress().ifPresent(pages -> out.println("  Console  " + pages));
         if (securing != null) user(out, securing);
-        else if (!isDevelopment) out.println("  node   " + node.settings().nodeId() + ", settings in "
+        else if (!isDevelopment) out.println("  node     " + node.settings().nodeId() + ", settings in "
                 + NodeFolders.JOINED);
         out.println("  ready in " + tookMs + " ms");
         out.println();
@@ -48,9 +48,9 @@ final class FirstScreen {
     }
 
     private static void user(PrintStream out, Securing securing) {
-        out.println("  log in by " + NodeFolders.SECURE + "/client.properties, as commands here do by themselves");
+        out.println("  clients  use " + NodeFolders.SECURE + "/client.properties; commands run here find that file");
         if (securing.password().isEmpty()) return;
-        out.println("  user   " + Securing.USER + ", password " + securing.password() + " (not shown again)");
+        out.println("  user     " + Securing.USER + ", password " + securing.password() + " (not shown again)");
     }
 
     /// What names the data of this node, if they are not where every command looks.
