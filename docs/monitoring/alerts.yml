@@ -47,6 +47,11 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."}
+      - alert: QueueAtLimit
+        expr: max by (job, subject) (moldau_warning{rule="queue-at-limit"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Share group {{ $labels.subject }} holds back due records. The node's log says why."}
       - alert: GroupFallsBehind
         expr: max by (job, subject) (moldau_warning{rule="group-falls-behind"})
         for: 0m

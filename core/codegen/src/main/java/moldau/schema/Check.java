@@ -8,6 +8,9 @@ import java.util.Set;
 
 /// What the notation allows and the protocol does not.
 final class Check {
+    /// Tags that Apache Kafka does not have are numbered from here, far from any that it may add.
+    private static final int FIRST_OWN_TAG = 10_000;
+
     private final String file;
 
     private Check(String file) {
@@ -106,8 +109,9 @@ final class Check {
 
     private void tags(Body body, Struct struct) {
         List<Field> tagged = struct.tagged();
-        for (int i = 0; i < tagged.size(); i++) {
-            Field field = tagged.get(i);
+        for (int at = 0, i = 0; at < tagged.size(); at++, i++) {
+            Field field = tagged.get(at);
+            if (field.tag() >= FIRST_OWN_TAG) i = Math.max(i, FIRST_OWN_TAG);
             if (field.tag() != i) {
                 throw complain(field.line(), "tag " + field.tag() + " of " + field.name()
                         + ": tags are unique and without holes, expected " + i);

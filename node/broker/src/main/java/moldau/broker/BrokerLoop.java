@@ -51,6 +51,7 @@ import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
+import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.share.SharePartitions;
 import moldau.broker.share.ShareSessions;
@@ -98,7 +99,7 @@ final class BrokerLoop {
                     LogOpener opener,
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
-            ShareSessions shareSessions) {}
+            ShareSessions shareSessions, QueueRoom queueRoom) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -176,7 +177,7 @@ final class BrokerLoop {
 
     private ShareLoop shares(Common common, Configs configs, ShareGroupConfigs shareConfigs) {
         Needs needs = common.needs();
-        var coordinators = new ShareCoordinators(shard, node.settings(),
+        var coordinators = new ShareCoordinators(shard, node.settings(), configs, common.queueRoom().memory(),
                 (partition, why) -> LOG.error("Cannot load the share groups' progress in {}", partition, why));
         Brokers brokers = brokers(needs, "share");
         var creation = new TopicAutoCreation(needs.controller(), node.settings(), shard.loop());
@@ -186,7 +187,7 @@ final class BrokerLoop {
         // A dead letter may wait long for its replicas, and acknowledgements are not to wait behind it.
         var deadLetters = new DeadLetterSender(
                 shard, common.shards(), configs, brokers(needs, "dead-letters"), needs.controller());
-        var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters);
+        var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
         List.of(coordinators, partitions, states, deadLetters).forEach(components::add);
         return new ShareLoop(
                 partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), common.shareSessions());

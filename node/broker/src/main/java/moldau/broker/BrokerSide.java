@@ -40,6 +40,7 @@ import moldau.broker.partition.Throttles;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
+import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.broker.storage.DataDirectories;
@@ -80,6 +81,7 @@ final class BrokerSide {
     private final ClientFigures clients = new ClientFigures();
     private final SchemaIds schemaIds = new SchemaIds();
     private final Admission admission;
+    private final QueueRoom queueRoom;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -127,12 +129,14 @@ final class BrokerSide {
         this.shards = new Shards(shards);
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
         this.tier = BrokerTier.open(world, node);
+        this.queueRoom = new QueueRoom(settings, world.memory().queueBytes());
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
                 new CleanerSlots(), tier, locals, markers,
-                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random()));
+                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random()),
+                queueRoom);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);
@@ -215,7 +219,8 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients, List.of(admission::tell, hostRates::tell, throttles::tell));
+        return new BrokerVitals(loops, dirs, clients, queueRoom,
+                List.of(admission::tell, hostRates::tell, throttles::tell));
     }
 
     DataDirectories dirs() {

@@ -14,13 +14,15 @@ import moldau.broker.metrics.ClientFigures;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.partition.Shard;
+import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
 
 /// What the broker side of a node tells of itself: its loops are asked all at once. Blocks.
 ///
 /// @param shared tell what belongs to no loop
 record BrokerVitals(
-        List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, List<Consumer<Readings>> shared) {
+        List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
+        List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
             "Log directories that are offline after a failure");
@@ -47,6 +49,7 @@ record BrokerVitals(
             of.meters().tell(to);
         }
         tellDirectories(to);
+        queueRoom.tell(to);
         for (Consumer<Readings> each : shared) each.accept(to);
         clients.tell(to, loops.getFirst().shard().clock().nowNanos());
         PartitionFigures.tellNone(to);

@@ -16,6 +16,7 @@ import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
+import moldau.broker.share.QueueRoom;
 import moldau.state.cluster.ClusterImage;
 
 /// What a node counts and how it fares, for whoever asks from outside. Everything here blocks its caller, and
@@ -131,14 +132,16 @@ public final class Vitals {
     /// @param image null if it may be out of date
     /// @param partitions that are here; null if they are not known
     /// @param certificateSeconds until that of each listener ends
+    /// @param queues the share partitions here that hold back records because of a limit
     public record Glance(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
-            Map<String, Long> certificateSeconds) {}
+            Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {}
 
     public Glance glance() {
         var counted = new Readings();
         Asked<ClusterImage> image = ask(() -> centre.silenceMs() > 0 ? null : centre.image());
         List<PartitionFigures> partitions = broker == null ? null : broker.glance(counted);
-        return new Glance(counted, image.await(), partitions, centre.certificateSeconds());
+        return new Glance(counted, image.await(), partitions, centre.certificateSeconds(),
+                broker == null ? List.of() : broker.queueRoom().shortages());
     }
 
     /// Returns the cluster's metadata as this node knows it, or null if the metadata's event loop does not answer.

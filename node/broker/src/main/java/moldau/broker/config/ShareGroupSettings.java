@@ -3,6 +3,7 @@ package moldau.broker.config;
 import static moldau.base.settings.Setting.ofBoolean;
 import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
+import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofShort;
 import static moldau.base.settings.Setting.ofString;
 
@@ -106,6 +107,10 @@ public final class ShareGroupSettings {
     public static final Setting<Integer> GROUP_SHARE_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("group.share.session.timeout.ms", 45_000).atLeast(1)
                     .note("A member of a share group that sends no heartbeat for this long is removed."));
+    public static final Setting<Long> MOLDAU_SHARE_MEMORY_BYTES =
+            TABLE.add(ofLong("moldau.share.memory.bytes").atLeast(1).internal()
+                    .note("Heap that all share groups together may use to keep track of waiting records. "
+                            + "The default is a quarter of the heap."));
     public static final Setting<Integer> SHARE_COORDINATOR_APPEND_LINGER_MS =
             TABLE.add(ofInt("share.coordinator.append.linger.ms", -1).atLeast(-1)
                     .note("How long a share coordinator gathers records before it writes them; "

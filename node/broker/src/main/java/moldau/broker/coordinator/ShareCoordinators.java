@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import moldau.base.settings.Settings;
+import moldau.broker.config.Configs;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -13,6 +14,7 @@ import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.cluster.TopicImage;
 import moldau.state.group.GroupErrors;
+import moldau.state.share.QueueMemory;
 import moldau.state.share.ShareCoordinator;
 import moldau.state.share.ShareStateRecord;
 import moldau.state.share.StateAnswer;
@@ -40,19 +42,28 @@ public final class ShareCoordinators implements Component {
         }
     };
 
+    /// The room that each leader is given while the node's memory for queues is used up.
+    private static final int SCARCE_ROOM_BYTES = 1_024;
+
     private final Shard shard;
+    private final QueueMemory memory;
+    private final QueueMemory.Account account;
     private final int pruneMs;
     private final Coordinators<ShareStateRecord, ShareCoordinator> coordinators;
     private boolean isStopped;
 
-    public ShareCoordinators(Shard shard, Settings settings, BiConsumer<Partition, RuntimeException> cannotLoad) {
+    public ShareCoordinators(Shard shard, Settings settings, Configs configs, QueueMemory memory,
+            BiConsumer<Partition, RuntimeException> cannotLoad) {
+        this.memory = memory;
+        this.account = memory.open();
         this.shard = shard;
         this.pruneMs = settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS);
         this.coordinators = new Coordinators<>(CoordinatorTopics.SHARES, FORMAT, () -> {
             var machine = new ShareCoordinator(new ShareCoordinator.Pace(
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS)),
-                    this::partitionCount);
+                    this::partitionCount,
+                    () -> configs.of(CoordinatorTopics.SHARES, shard.image()).rules().batchBytesMax());
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;
         }, settings.get(ShareGroupSettings.SHARE_COORDINATOR_WRITE_TIMEOUT_MS), cannotLoad);
@@ -71,6 +82,7 @@ public final class ShareCoordinators implements Component {
     @Override
     public void leadsNoMore(Partition partition) {
         coordinators.leadsNoMore(partition);
+        measure();
     }
 
     @Override
@@ -83,7 +95,8 @@ public final class ShareCoordinators implements Component {
         coordinators.ask(partition, new Reply<StateAnswer>() {
             @Override
             public void answer(StateAnswer it) {
-                answer.accept(it);
+                measure();
+                answer.accept(memory.isUsedUp() ? it.withRoomBytes(Math.min(it.roomBytes(), SCARCE_ROOM_BYTES)) : it);
             }
 
             @Override
@@ -91,6 +104,16 @@ public final class ShareCoordinators implements Component {
                 answer.accept(StateAnswer.refusal(GroupErrors.code(why), null));
             }
         }, machine -> _ -> machine.ask(question, shard.clock().nowMs()));
+    }
+
+    /// A coordinator cannot refuse what a leader has already handed out. So its states count against the node's
+    /// memory for queues, and leaders are told to let them grow no further when that memory is used up.
+    private void measure() {
+        long bytes = 0;
+        for (Hosted<ShareStateRecord, ShareCoordinator> each : coordinators.all()) {
+            if (each.isActive()) bytes += each.machine().heapBytes();
+        }
+        account.holds(bytes);
     }
 
     /// Cuts the log where the round before found that it could be: by now the snapshots that make the rest useless
@@ -101,6 +124,7 @@ public final class ShareCoordinators implements Component {
             Partition partition, Hosted<ShareStateRecord, ShareCoordinator> hosted, long neededFrom, long end) {
         shard.loop().at(shard.clock().nowNanos() + pruneMs * 1_000_000L, () -> {
             if (isStopped || hosted.isEnded()) return;
+            measure();
             Log log = partition.log();
             boolean isSafe = log.highWatermark() >= end && log.recoveryPoint() >= end;
             if (isSafe && neededFrom > log.startOffset()) partition.raiseStart(neededFrom);

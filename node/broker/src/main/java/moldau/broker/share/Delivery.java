@@ -10,7 +10,13 @@ import moldau.wire.Errors;
 /// @param records the batches of the log that hold them, with other records perhaps
 /// @param count how many offsets were acquired
 /// @param error why nothing could be read
+/// @param effort how much work it was, counted in bytes that were read
 /// @param isCutShort it passed over so much that others had to have their turn: there may be more
-record Delivery(List<StateBatch> acquired, long count, ByteBuffer records, short error, boolean isCutShort) {
-    static final Delivery NOTHING = new Delivery(List.of(), 0, ByteBuffer.allocate(0), Errors.NONE, false);
+record Delivery(
+        List<StateBatch> acquired, long count, ByteBuffer records, short error, long effort, boolean isCutShort) {
+    static final Delivery NOTHING = new Delivery(List.of(), 0, ByteBuffer.allocate(0), Errors.NONE, 0, false);
+
+    Delivery cutShort() {
+        return new Delivery(acquired, count, records, error, effort, true);
+    }
 }

@@ -14,6 +14,7 @@ import moldau.state.share.SharePartition;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.Records;
 
 /// Shows an acquisition the batches of a log, and keeps those of which it takes records. The log is read in pieces
 /// that grow, so that a member who wants ten records does not cost a megabyte.
@@ -24,6 +25,8 @@ final class DeliveryReader {
     private static final int PIECE_BYTES_MAX = 1 << 20;
     /// Of one partition in one turn of the loop.
     private static final int READ_BYTES_MAX = 4 << 20;
+    /// Looking at one record is about as much work as reading so many bytes.
+    private static final int RECORD_EFFORT = 64;
 
     private final Partition partition;
     private final Acquisition acquisition;
@@ -31,6 +34,8 @@ final class DeliveryReader {
     private final TraitsReader traits;
     private final List<ByteBuffer> kept = new ArrayList<>();
     private int keptBytes;
+    /// The offset behind the last batch that has been read.
+    private long pieceEnd;
 
     DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits) {
         this.partition = partition;
@@ -54,7 +59,8 @@ final class DeliveryReader {
                 if (!show(piece.bytes, piece.aborted, upTo, bytesMax, isFirst)) break;
                 if (acquisition.nextOffset() == next) throw new Malformed("no batch for offset " + next);
                 next = acquisition.nextOffset();
-                pieceBytes = Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
+                // Due records may lie far apart, and what is between them is not wanted.
+                pieceBytes = next > pieceEnd ? PIECE_BYTES_MIN : Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
             }
         } catch (Malformed _) {
             error = partition.shard().scrubbing().suspect(partition, next);
@@ -63,7 +69,8 @@ final class DeliveryReader {
         }
         if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
         return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
-                acquisition.count() > 0 ? Errors.NONE : error, readBytes >= READ_BYTES_MAX);
+                acquisition.count() > 0 ? Errors.NONE : error,
+                readBytes + (long) RECORD_EFFORT * acquisition.examined(), false);
     }
 
     private short failed(DiskFault fault, long offset) {
@@ -96,6 +103,7 @@ final class DeliveryReader {
     private boolean show(ByteBuffer bytes, List<AbortedTransaction> aborted, long upTo, int bytesMax, boolean isFirst) {
         for (var batches = new Batches().over(bytes); batches.next(); ) {
             Batch batch = batches.batch();
+            pieceEnd = batch.nextOffset();
             long next = acquisition.nextOffset();
             if (next == SharePartition.NOTHING) return false;
             if (batch.lastOffset() < next) continue;
@@ -111,18 +119,33 @@ final class DeliveryReader {
             } else if (!batch.isIntact()) {
                 // A member would reject it for good, while another replica may still mend it.
                 throw new Malformed("a damaged batch at " + batch.baseOffset());
-            } else if (offer(batch, next)) {
-                kept.add(bytes.slice(batch.position(), batch.size()));
-                keptBytes += batch.size();
+            } else {
+                keepIfTaken(batch, next, bytes);
             }
         }
         return true;
     }
 
+    /// Records that were acquired go out with their batch even if a later record of it cannot be decoded.
+    private void keepIfTaken(Batch batch, long next, ByteBuffer bytes) {
+        long before = acquisition.count();
+        try {
+            offer(batch, next);
+        } finally {
+            if (acquisition.count() > before) {
+                kept.add(bytes.slice(batch.position(), batch.size()));
+                keptBytes += batch.size();
+            }
+        }
+    }
+
     private boolean offer(Batch batch, long next) {
         if (batch.isControl()) return acquisition.offerMarker(batch.lastOffset());
-        return acquisition.offer(batch.isLegacy() ? next : batch.baseOffset(), batch.lastOffset(),
-                traits.scheduling().readsRecords() ? traits.of(batch, next) : List.of());
+        long first = batch.isLegacy() ? next : batch.baseOffset();
+        if (!traits.scheduling().readsRecords()) return acquisition.offer(first, batch.lastOffset(), _ -> null);
+        try (var records = new Records()) {
+            return acquisition.offer(first, batch.lastOffset(), traits.of(records.over(batch)));
+        }
     }
 
     private static boolean isAborted(Batch batch, List<AbortedTransaction> aborted) {

@@ -17,6 +17,8 @@ import moldau.broker.partition.Watch;
 import moldau.state.Machine;
 import moldau.state.share.Acknowledgement;
 import moldau.state.share.Acquisition;
+import moldau.state.share.QueueLimit;
+import moldau.state.share.QueueMemory;
 import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
@@ -45,6 +47,10 @@ final class HostedShare {
     private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
     private static final int DEAD_LETTERS_AT_ONCE = 500;
+    /// So many waiting records are read again without a noticeable pause.
+    private static final int CHEAP_RECORDS = 10_000;
+    /// How often a share coordinator that has no room is asked whether it has some again.
+    private static final long ROOM_CHECK_MS = 10_000;
 
     private final SharePartitionKey key;
     private final Partition partition;
@@ -52,6 +58,7 @@ final class HostedShare {
     private final Means means;
     private final int leaderEpoch;
     private final Watch watch;
+    private final QueueMemory.Account memory;
     /// Fetches that found nothing; each is woken once.
     private final Set<Task> sleepers = new LinkedHashSet<>();
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
@@ -68,14 +75,17 @@ final class HostedShare {
     private boolean isSendingLetters;
     private boolean isEnded;
     private Objection loadFailure;
+    /// The limit that the node has been told of; null for none.
+    private QueueLimit limit;
     private long usedMs;
+    private long writtenMs;
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
 
     /// @param forget is told when one has ended
     record Means(
-            ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters, Seldom troubles,
-            Consumer<SharePartitionKey> forget) {}
+            ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters, QueueRoom room,
+            Seldom troubles, Consumer<SharePartitionKey> forget) {}
 
     /// @param delays of the one that this replaces
     HostedShare(SharePartitionKey key, Partition partition, Means means, List<SharePartition.Delay> delays) {
@@ -85,6 +95,7 @@ final class HostedShare {
         this.shard = partition.shard();
         this.means = means;
         this.leaderEpoch = partition.leaderEpoch();
+        this.memory = means.room().memory().open();
         this.watch = partition.watch(this::news);
         this.usedMs = shard.clock().nowMs();
     }
@@ -94,7 +105,7 @@ final class HostedShare {
             if (isEnded) return;
             stateEpoch = stored.stateEpoch();
             if (stored.isRefusal()) cannotLoad(stored);
-            else if (stored.progress().start() >= 0) serve(stored.progress());
+            else if (stored.progress().start() >= 0) serve(stored.progress(), stored.roomBytes());
             else FirstOffset.find(partition, terms().offsetReset(), this::begin);
         });
     }
@@ -111,12 +122,12 @@ final class HostedShare {
         means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, progress), written -> {
             if (isEnded) return;
             if (written.isRefusal()) cannotLoad(written);
-            else serve(progress);
+            else serve(progress, written.roomBytes());
         });
     }
 
-    private void serve(ShareProgress stored) {
-        machine = new SharePartition(stored);
+    private void serve(ShareProgress stored, int roomBytes) {
+        machine = new SharePartition(stored, roomBytes, memory);
         machine.resume(formerDelays, terms().rules());
         formerDelays = List.of();
         changed();
@@ -153,6 +164,11 @@ final class HostedShare {
         return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
     }
 
+    /// Whether few records wait. What is known of waiting records is lost with this, and read from the log again.
+    boolean isCheapToReadAgain() {
+        return machine.unfinishedCount() <= CHEAP_RECORDS;
+    }
+
     /// The member may be of a group that has begun anew, so it waits until the coordinator has taken a write of this.
     void admit(String member) {
         if (machine == null) return;
@@ -172,8 +188,19 @@ final class HostedShare {
         return partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
     }
 
+    /// Passes over what retention or DeleteRecords has deleted. That may free keys, or room in a full partition.
+    private void forgetDeleted() {
+        long earliest = partition.log().earliestOffset();
+        if (earliest <= machine.start()) return;
+        boolean hadChanged = machine.hasChanged();
+        machine.skip(machine.start(), earliest - 1);
+        // The caller may be within an append, from where nothing can be written.
+        if (!hadChanged && machine.hasChanged()) shard.loop().insist(this::flush);
+    }
+
     private boolean hasWork() {
-        if (machine == null) return false;
+        if (machine == null || isEnded) return false;
+        forgetDeleted();
         ShareGroupConfigs.Terms terms = terms();
         long next = machine.nextOffset(terms.rules());
         return next != SharePartition.NOTHING && next < partition.visibleEnd(terms.committedOnly());
@@ -185,14 +212,14 @@ final class HostedShare {
         boolean isNewcomer = newcomers.contains(demand.member()) || newcomersOfWrite.contains(demand.member());
         if (isNewcomer || !hasWork()) return Delivery.NOTHING;
         ShareGroupConfigs.Terms terms = terms();
-        machine.skip(machine.start(), partition.log().earliestOffset() - 1);
-        var acquisition = new Acquisition(machine, terms.rules(), demand, usedMs);
+        var acquisition = new Acquisition(
+                machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
         var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
         Delivery delivery =
                 new DeliveryReader(partition, acquisition, terms.committedOnly(), traits).read(bytesMax, isFirst);
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
-        return delivery;
+        return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;
     }
 
     private void namesNoTime(long offset) {
@@ -254,6 +281,7 @@ final class HostedShare {
     private void flush() {
         if (isEnded) return;
         setTimer();
+        report(machine.limit(terms().rules()));
         if (isWriting) return;
         // Only what is known to be given up is sent as dead: all that is so now, once this write is confirmed.
         StateBatch dead = isSendingLetters ? null : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
@@ -270,15 +298,40 @@ final class HostedShare {
         newcomers = new HashSet<>();
         means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange()), written -> {
             isWriting = false;
-            boolean admits = !newcomersOfWrite.isEmpty();
+            writtenMs = shard.clock().nowMs();
             newcomersOfWrite = Set.of();
             Objection objection = written.isRefusal() ? objection(written) : null;
-            if (objection != null) end(objection.error());
+            if (objection != null) cannotWrite(written, objection);
+            else if (!isEnded) machine.written(written.roomBytes());
             sendLetters(dead);
             for (Consumer<Objection> each : waiting) each.accept(objection);
-            flush();
-            if (admits) news();
+            changed();
         });
+    }
+
+    private void cannotWrite(StateAnswer refusal, Objection objection) {
+        boolean isUnexpected = objection.error() == Errors.UNKNOWN_SERVER_ERROR;
+        if (isUnexpected && means.troubles().isDue("unwritten " + key.group())) {
+            LOG.error("The share coordinator does not store the progress of share group {} in {}, so acknowledged"
+                    + " records will be delivered again: {}", Printable.escape(key.group()), partition,
+                    Errors.message(refusal.error()));
+        }
+        end(objection.error());
+    }
+
+    /// @param now the limit that holds records back; null for none
+    private void report(QueueLimit now) {
+        if (now == limit) return;
+        limit = now;
+        if (now == null) {
+            means.room().ended(key);
+            return;
+        }
+        var shortage = new QueueRoom.Shortage(key.group(), partition.toString(), now);
+        means.room().began(key, shortage);
+        if (!means.troubles().isDue(now + " " + key.group())) return;
+        LOG.warn("Share group {} holds back records of {} until earlier ones are finished. {}",
+                Printable.escape(key.group()), partition, shortage.advice());
     }
 
     private void sendLetters(StateBatch dead) {
@@ -305,9 +358,11 @@ final class HostedShare {
         timerMs = Machine.NEVER;
         long nowMs = shard.clock().nowMs();
         machine.expire(terms().rules(), nowMs);
+        forgetDeleted();
         boolean isUnused = nowMs - usedMs >= IDLE_MS;
         // Dead letters that wait would keep it for ever, though its group may be gone.
         isInDoubt |= isUnused && isSendingLetters;
+        isInDoubt |= limit == QueueLimit.STATE_SIZE && nowMs - writtenMs >= ROOM_CHECK_MS;
         if (isUnused && isIdle() && delays().isEmpty()) end(Errors.NONE);
         else changed();
     }
@@ -318,6 +373,8 @@ final class HostedShare {
         assert error != Errors.NONE || unwritten.isEmpty() : key;
         isEnded = true;
         watch.leave();
+        memory.holds(0);
+        report(null);
         if (timer != null) timer.cancel();
         means.forget().accept(key);
         for (Consumer<Objection> each : unwritten) each.accept(new Objection(error, null));

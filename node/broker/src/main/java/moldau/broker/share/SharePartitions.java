@@ -26,9 +26,11 @@ public final class SharePartitions implements Component {
     private final HostedShare.Means means;
     private final Map<SharePartitionKey, HostedShare> hosted = new LinkedHashMap<>();
 
-    public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters) {
+    public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters,
+            QueueRoom room) {
         this.shard = shard;
-        this.means = new HostedShare.Means(configs, states, deadLetters, new Seldom(shard.clock()), hosted::remove);
+        this.means = new HostedShare.Means(
+                configs, states, deadLetters, room, new Seldom(shard.clock()), hosted::remove);
     }
 
     /// How long members of `group` hold what they acquire.
@@ -48,11 +50,11 @@ public final class SharePartitions implements Component {
 
     /// @param key of a partition that passed [#check]
     /// @param isNew the member has not fetched from it so far: the group may have been deleted or put to other
-    ///     offsets since anybody did, so what is in memory is read anew, or confirmed if it is in use
+    ///     offsets since anybody did, so what is in memory is read anew, or confirmed if it is in use or large
     HostedShare open(SharePartitionKey key, String member, boolean isNew) {
         HostedShare known = hosted.get(key);
         List<SharePartition.Delay> delays = List.of();
-        if (known != null && isNew && known.isIdle()) {
+        if (known != null && isNew && known.isIdle() && known.isCheapToReadAgain()) {
             delays = known.delays();
             known.end(Errors.NONE);
         } else if (known != null && isNew) {

@@ -19,6 +19,10 @@ import moldau.wire.Errors;
 /// What is taken is locked and cannot be put back, so loops are visited one after the other, each with what those
 /// before it have left of the limits. During a round this belongs to the loop that is visited.
 public final class ShareReading {
+    /// Of one round, as [Delivery#effort] counts it. A fetch of many partitions full of waiting records would
+    /// otherwise hold a loop for seconds, and keep a piece of each log in memory.
+    private static final long EFFORT_MAX = 8 << 20;
+
     private final Wish wish;
     private final Loop home;
     private final Task done;
@@ -28,6 +32,7 @@ public final class ShareReading {
     private long recordsLeft;
     private int bytesLeft;
     private long bytesAhead;
+    private long effort;
     private boolean wantsMore;
 
     // Of the home loop alone.
@@ -112,6 +117,7 @@ public final class ShareReading {
         hasNews = false;
         wantsMore = false;
         bytesAhead = 0;
+        effort = 0;
         visit(0, isTimeUp || wish.minBytes() <= 1);
     }
 
@@ -140,11 +146,14 @@ public final class ShareReading {
         row.wasRead = row.share.isLoaded();
         if (!takes) {
             bytesAhead += row.share.bytesAhead();
+        } else if (effort >= EFFORT_MAX) {
+            wantsMore = true;
         } else if (recordsLeft > 0) {
             Acquisition.Demand all = wish.demand();
             row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(),
                     all.lotSize()),
                     Math.max(0, bytesLeft), recordsLeft == all.recordsMax());
+            effort += row.delivery.effort();
             recordsLeft -= row.delivery.count();
             bytesLeft -= row.delivery.records().remaining();
             wantsMore |= row.delivery.isCutShort();

@@ -7,6 +7,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.fault.Malformed;
+import moldau.state.share.OffsetSet;
+import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.StateAnswer;
@@ -59,15 +61,18 @@ public final class ShareStateMessages {
             case InitializeShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
             case WriteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage())
+                            .withRoomBytes(row.roomBytes()));
             case DeleteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
             case ReadShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0, stored(row)));
+                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0, stored(row),
+                            row.roomBytes()));
             case ReadShareGroupStateSummaryResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
                             row.leaderEpoch(),
-                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of())));
+                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of()),
+                            StateAnswer.NO_BITMAPS));
             case null, default -> Stream.empty();
         };
         try {
@@ -113,7 +118,7 @@ public final class ShareStateMessages {
                     topic -> new WriteShareGroupStateResponse.Topic(topic.topicId(),
                             rows(topic.partitions(), answers,
                                     (row, answer) -> new WriteShareGroupStateResponse.Partition(
-                                            row.partition(), answer.error(), answer.why())))));
+                                            row.partition(), answer.error(), answer.why(), answer.roomBytes())))));
             case DeleteShareGroupStateRequest it -> new DeleteShareGroupStateResponse(map(it.topics(),
                     topic -> new DeleteShareGroupStateResponse.Topic(topic.topicId(),
                             rows(topic.partitions(), answers,
@@ -144,14 +149,17 @@ public final class ShareStateMessages {
     }
 
     private static ShareProgress stored(ReadShareGroupStateResponse.Partition row) {
-        return new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, map(row.stateBatches(),
-                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount())));
+        var batches = map(row.stateBatches(),
+                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount()));
+        return new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, batches, OffsetSet.of(row.finishedBitmap()));
     }
 
     private static ReadShareGroupStateResponse.Partition whole(int index, StateAnswer it) {
-        return new ReadShareGroupStateResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
-                it.progress().start(), map(it.progress().batches(), batch -> new ReadShareGroupStateResponse.StateBatch(
-                        batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries())));
+        ShareProgress stored = it.progress().stored(ShareCoordinator.STATE_BYTES_MAX);
+        var batches = map(stored.batches(), batch -> new ReadShareGroupStateResponse.StateBatch(
+                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()));
+        return new ReadShareGroupStateResponse.Partition(index, it.error(), it.why(), it.stateEpoch(), stored.start(),
+                batches, it.roomBytes(), stored.bitmap().toBytes());
     }
 
     private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it) {

@@ -4,8 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import moldau.state.share.RecordTraits;
@@ -19,20 +17,30 @@ import moldau.wire.batch.Records;
 /// @param unreadable hears the offset of a record whose header names no time; it is delivered as if it had none
 record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable) {
     private static final int TIME_BYTES_MAX = 64;
+    /// So many digits always fit into a long.
+    private static final int DIGITS_MAX = 18;
     /// Of FNV-1a.
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
-    /// Of its records from an offset on.
-    List<RecordTraits> of(Batch batch, long from) {
-        var traits = new ArrayList<RecordTraits>();
-        try (var records = new Records()) {
-            for (records.over(batch); records.next(); ) if (records.offset() >= from) traits.add(of(records));
-        }
-        return traits;
+    /// @param records before the first record of a batch
+    RecordTraits.Source of(Records records) {
+        return new RecordTraits.Source() {
+            private RecordTraits current;
+            private boolean isAtEnd;
+
+            @Override
+            public RecordTraits from(long offset) {
+                while (!isAtEnd && (current == null || current.offset() < offset)) {
+                    isAtEnd = !records.next();
+                    current = isAtEnd || records.offset() < offset ? null : traitsOf(records);
+                }
+                return current;
+            }
+        };
     }
 
-    private RecordTraits of(Records at) {
+    private RecordTraits traitsOf(Records at) {
         long notBeforeMs = notBeforeMs(at);
         // A record does not age while it waits for its time. One without a timestamp has no age.
         long bornMs = Math.max(at.timestamp(), notBeforeMs);
@@ -60,12 +68,28 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
         return Batch.NO_TIMESTAMP;
     }
 
+    /// The usual form is read without making a text of it, because waiting records are read many times.
+    ///
+    /// @return -1 unless the value consists of digits only
+    private static long digits(ByteBuffer value) {
+        if (!value.hasRemaining() || value.remaining() > DIGITS_MAX) return -1;
+        long number = 0;
+        for (int at = value.position(); at < value.limit(); at++) {
+            int digit = value.get(at) - '0';
+            if (digit < 0 || digit > 9) return -1;
+            number = 10 * number + digit;
+        }
+        return number;
+    }
+
     /// Milliseconds since 1970 as eight bytes or as digits, or a time of ISO 8601 with its zone.
     static OptionalLong time(ByteBuffer value) {
         if (value.remaining() == Long.BYTES && value.get(value.position()) == 0) {
             return OptionalLong.of(value.getLong(value.position()));
         }
         if (value.remaining() > TIME_BYTES_MAX) return OptionalLong.empty();
+        long digits = digits(value);
+        if (digits >= 0) return OptionalLong.of(digits);
         // Mappers of headers to JSON put quotes around a text.
         String text = StandardCharsets.UTF_8.decode(value.duplicate()).toString().replace('"', ' ').strip();
         try {

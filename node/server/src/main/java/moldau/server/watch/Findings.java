@@ -2,14 +2,18 @@ package moldau.server.watch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import moldau.broker.share.QueueRoom.Shortage;
 import moldau.console.api.GroupSurvey;
 import moldau.console.api.Warning;
 import moldau.server.watch.Observation.DiskRoom;
@@ -63,12 +67,14 @@ final class Findings {
         seen.certificateSeconds().forEach((listener, seconds) -> {
             if (seconds * 1_000 < CERTIFICATE_MS) found.add(certificate(listener, seconds * 1_000));
         });
+        seen.queues().stream().collect(Collectors.groupingBy(Shortage::group, TreeMap::new, Collectors.toList()))
+                .forEach((group, shortages) -> found.add(queue(group, shortages)));
         return new Verdict(found, each -> switch (WarningRule.of(each.rule())) {
             case REPLICAS_MISSING -> seen.replicas() == null;
             case GROUP_FALLS_BEHIND, RETENTION_OVERTAKES -> unmeasured.contains(each.subject())
                     || !seen.groups().isWhole() && !named.contains(each.subject());
             case DISK_FILLS -> unmeasured.contains(each.id());
-            case CERTIFICATE_ENDS -> false;
+            case CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
         });
     }
 
@@ -149,6 +155,13 @@ final class Findings {
                 "A TLS certificate of node " + node + (leftMs < 0 ? " has expired" : " expires in " + span(leftMs)),
                 "Clients cannot connect to listener " + listener + " without a valid certificate. Replace its keystore,"
                 + " or run moldau server renew.");
+    }
+
+    private Warning queue(String group, List<Shortage> shortages) {
+        Shortage first = Collections.min(shortages, Comparator.comparing(Shortage::partition));
+        String others = shortages.size() == 1 ? "" : " and " + many(shortages.size() - 1, "other partition");
+        return warning(WarningRule.QUEUE_AT_LIMIT, group, node, "Share group " + group + " holds back due records",
+                "It has reached a limit in " + first.partition() + others + " on node " + node + ". " + first.advice());
     }
 
     private static Warning warning(WarningRule rule, String subject, int node, String title, String detail) {

@@ -61,7 +61,8 @@ final class Lookout {
         var disks = new ArrayList<>(ownDisks());
         disks.addAll(answers.disks);
         return new Observation(atMs, image == null ? Speaker.NOBODY : Speaker.of(image),
-                image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds());
+                image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds(),
+                glance.queues());
     }
 
     private Answers ask(ClusterImage image) {

@@ -3,6 +3,7 @@ package moldau.server.watch;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import moldau.broker.share.QueueRoom;
 import moldau.console.api.GroupSurvey;
 
 /// What one look of a node found, as far as rules ask for it.
@@ -11,8 +12,9 @@ import moldau.console.api.GroupSurvey;
 /// @param replicas null if they are not known
 /// @param disks of this node, and of those other brokers that answered
 /// @param certificateSeconds until that of each listener of this node ends
+/// @param queues the share partitions of this node that hold back records
 record Observation(long atMs, int speaker, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
-        Map<String, Long> certificateSeconds) {
+        Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {
     /// @param partitions that miss a replica, those without a leader too
     /// @param nodes where they miss it
     record MissingReplicas(int partitions, int leaderless, SortedSet<Integer> nodes) {}

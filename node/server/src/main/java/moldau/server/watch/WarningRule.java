@@ -8,6 +8,7 @@ enum WarningRule {
     RETENTION_OVERTAKES(60_000),
     REPLICAS_MISSING(60_000),
     CERTIFICATE_ENDS(0),
+    QUEUE_AT_LIMIT(60_000),
     GROUP_FALLS_BEHIND(60_000);
 
     private final long holdMs;

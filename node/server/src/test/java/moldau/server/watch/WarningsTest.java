@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import moldau.broker.share.QueueRoom.Shortage;
 import moldau.console.api.GroupSurvey.Fare;
 import moldau.console.api.GroupSurvey.Fares;
 import moldau.console.api.Warning;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
+import moldau.state.share.QueueLimit;
 import org.junit.jupiter.api.Test;
 
 /// Hours in the life of a cluster, and what its nodes tell.
@@ -54,17 +56,17 @@ class WarningsTest {
 
     private static Observation group(long atMs, long lag, long behindMs, long leftMs) {
         return new Observation(atMs, 1, null, new Fares(List.of(new Fare("g", true, lag, 1, behindMs, leftMs)), true),
-                List.of(), Map.of());
+                List.of(), Map.of(), List.of());
     }
 
     private static Observation missing(long atMs, int speaker, int partitions) {
         return new Observation(atMs, speaker, new MissingReplicas(partitions, 0, new TreeSet<>(List.of(3))),
-                Fares.NONE, List.of(), Map.of());
+                Fares.NONE, List.of(), Map.of(), List.of());
     }
 
     private static Observation disk(long atMs, long freeBytes) {
         return new Observation(atMs, 1, null, Fares.NONE, List.of(new DiskRoom(2, "/d", freeBytes, 500 * GB)),
-                Map.of());
+                Map.of(), List.of());
     }
 
     @Test
@@ -89,7 +91,8 @@ class WarningsTest {
     void retentionIsToldHoursAheadAndWhatIsUnknownEndsNothing() {
         Watcher node = watcher(1);
         live(0, 2 * HOUR, at -> group(at, 5, 100 * HOUR + at, 7 * HOUR - at), node);
-        live(2 * HOUR, 3 * HOUR, at -> new Observation(at, 1, null, Fares.UNKNOWN, List.of(), Map.of()), node);
+        live(2 * HOUR, 3 * HOUR, at -> new Observation(at, 1, null, Fares.UNKNOWN, List.of(), Map.of(), List.of()),
+                node);
 
         assertEquals(List.of("61 1 begin retention-overtakes/g"), told);
         assertEquals(List.of(), node.warnings.holding());
@@ -141,9 +144,22 @@ class WarningsTest {
     }
 
     @Test
+    void aQueueThatStaysAtALimitIsToldOnceForItsGroup() {
+        var full = List.of(new Shortage("workers", "jobs-1", QueueLimit.MEMORY),
+                new Shortage("workers", "jobs-0", QueueLimit.MEMORY));
+        live(0, HOUR, at -> new Observation(at, 1, null, Fares.NONE, List.of(), Map.of(),
+                at == 0 || at >= 10 * MINUTE && at < 30 * MINUTE ? full : List.of()), watcher(2));
+
+        assertEquals(List.of("11 2 begin queue-at-limit/2/workers", "34 2 end queue-at-limit/2/workers"), told);
+        assertTrue(texts.getFirst().contains("in jobs-0 and 1 other partition on node 2"), texts.getFirst());
+        assertTrue(texts.getFirst().contains("moldau.share.memory.bytes"), texts.getFirst());
+    }
+
+    @Test
     void aCertificateIsToldTwoWeeksAhead() {
         live(0, HOUR, at -> new Observation(at, 1, null, Fares.NONE, List.of(),
-                Map.of("SSL", at < 30 * MINUTE ? (14 * 24 * HOUR + 10 * MINUTE - at) / 1_000 : 9_000_000)), watcher(2));
+                Map.of("SSL", at < 30 * MINUTE ? (14 * 24 * HOUR + 10 * MINUTE - at) / 1_000 : 9_000_000),
+                List.of()), watcher(2));
 
         assertEquals(List.of("10 2 begin certificate-ends/2/SSL", "34 2 end certificate-ends/2/SSL"), told);
     }

@@ -2,23 +2,45 @@ package moldau.state.share;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.state.Machine;
 
-/// One member takes records of one share partition, lowest offsets first. Whoever has the log reads from
+/// One member takes records of one share partition, in ascending order. Whoever has the log reads from
 /// [#nextOffset] and shows its batches one by one, until there is no next offset or no more log.
 public final class Acquisition {
+    /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
+    private static final long WAIT_MS_MAX = 3_600_000;
+    /// How long reading pauses at a record for whose key there is no memory.
+    private static final long PAUSE_MS = 1_000;
+    /// The [Backlog] gets one due time for so many offsets in a row.
+    private static final int STRETCH = 256;
+    /// After so many records the event loop has to serve others.
+    private static final int EXAMINED_MAX = 65_536;
+    /// In place of a due time: the record has not been dealt with, and reading ends before it.
+    private static final long STOP = Long.MIN_VALUE;
+
     private final SharePartition partition;
+    private final Backlog backlog;
     private final DeliveryRules rules;
     private final Demand demand;
+    private final long logEnd;
     private final long nowMs;
     private final long untilMs;
     private final List<StateBatch> acquired = new ArrayList<>();
+    private final boolean sweeps;
+    private final long began;
+    private final long frontierAtFirst;
     private long cursor;
     private long count;
+    private int examined;
+    /// Of the batch that is being offered, if its records are looked at one by one.
+    private long batchSize;
     /// What is handed out for the first time and may still grow.
     private OffsetRun lot;
     /// Once suspects are taken, nothing else is: how often they have come back, and how many more may go.
     private int suspectDeliveries;
     private long suspectsLeft;
+    /// The record that could not go out together with those before it.
+    private long refused = SharePartition.NOTHING;
     private boolean isOver;
 
     /// @param recordsMax how many records the member wants
@@ -26,47 +48,80 @@ public final class Acquisition {
     /// @param lotSize new records are handed out in lots of about so many
     public record Demand(String member, long recordsMax, boolean isExact, int lotSize) {}
 
-    public Acquisition(SharePartition partition, DeliveryRules rules, Demand demand, long nowMs) {
+    /// @param logEnd the first offset that the group may not see yet
+    public Acquisition(SharePartition partition, DeliveryRules rules, Demand demand, long logEnd, long nowMs) {
         this.partition = partition;
+        this.backlog = partition.backlog(rules, nowMs);
         this.rules = rules;
         this.demand = demand;
+        this.logEnd = logEnd;
         this.nowMs = nowMs;
         this.untilMs = nowMs + rules.lockMs();
-        this.cursor = partition.start();
+        long frontier = backlog.frontier();
+        this.frontierAtFirst = frontier;
+        boolean takesTurns = rules.scheduling().readsRecords() && rules.scheduling().holdsBack();
+        boolean readsNew = takesTurns && backlog.takeFrontiersTurn(hasWork(frontier, logEnd));
+        this.sweeps = takesTurns && !readsNew;
+        long sweepFrom = Math.max(partition.start(), backlog.sweepFrom());
+        this.began = readsNew ? frontier : sweeps && hasWork(sweepFrom, frontier) ? sweepFrom : partition.start();
+        this.cursor = began;
+        if (sweeps && !hasWork(began, frontier)) backlog.sweptAll();
+    }
+
+    private boolean hasWork(long from, long before) {
+        long next = partition.nextOffset(from, rules);
+        return next != SharePartition.NOTHING && next < before;
     }
 
     /// @return [SharePartition#NOTHING] if the member gets no more
     public long nextOffset() {
-        return isOver || count >= demand.recordsMax() ? SharePartition.NOTHING : partition.nextOffset(cursor, rules);
+        boolean isDone = isOver || count >= demand.recordsMax() || examined >= EXAMINED_MAX;
+        return isDone ? SharePartition.NOTHING : partition.nextOffset(cursor, rules);
     }
 
     /// The log's next batch is one that nobody is to get.
     public void pass(long last) {
         // What lies before the next offset may be records that wait.
         long next = nextOffset();
-        if (next != SharePartition.NOTHING) partition.skip(next, last);
-        cursor = Math.max(cursor, last + 1);
-        lot = null;
+        if (next != SharePartition.NOTHING && next <= last) passOver(next, last);
+    }
+
+    private void passOver(long first, long last) {
+        if (rules.scheduling().readsRecords()) examined(first, last + 1, skip(first, last));
+        else partition.skip(first, last);
+        cursor = last + 1;
+    }
+
+    /// @return when to look at these offsets again
+    private long skip(long first, long last) {
+        if (!partition.mayFinish(first, last)) return partition.holdBack();
+        partition.skip(first, last);
+        return Machine.NEVER;
     }
 
     /// The log's next batch that reaches [#nextOffset] has these offsets.
     ///
-    /// @param records of it from that offset on, if [Scheduling#readsRecords]
+    /// @param records of the batch; asked only if [Scheduling#readsRecords]
     /// @return whether the member gets any of them
-    public boolean offer(long first, long last, List<RecordTraits> records) {
+    public boolean offer(long first, long last, RecordTraits.Source records) {
         long next = nextOffset();
         assert next != SharePartition.NOTHING && next <= last : next + ", " + last;
         cursor = next;
-        if (first > next) pass(first - 1);
-        if (rules.scheduling().readsRecords()) partition.schedule(cursor, last, records, rules, nowMs);
+        if (first > next) passOver(next, first - 1);
         long before = count;
-        while (!isOver && wanted() > 0) {
+        while (!isOver && wanted() > 0 && examined < EXAMINED_MAX) {
             long from = partition.nextOffset(cursor, rules);
             if (from == SharePartition.NOTHING || from > last) break;
-            if (from < partition.end()) takeAgain(partition.runFrom(from), last);
-            else takeNew(last);
+            if (rules.scheduling().readsRecords()) {
+                batchSize = last - first + 1;
+                examine(from, Math.min(last, from + STRETCH - 1), records);
+            } else if (partition.runAt(from) != null) {
+                takeAgain(partition.runFrom(from), last);
+            } else {
+                takeNew(from, partition.lastToTake(from, last, demand.isExact() ? wanted() : 0, rules),
+                        RecordTraits.NO_KEY);
+            }
         }
-        cursor = Math.max(cursor, Math.min(last + 1, partition.end()));
         return count > before;
     }
 
@@ -75,7 +130,7 @@ public final class Acquisition {
     ///
     /// @return whether the member gets it
     public boolean offerMarker(long offset) {
-        if (offset >= partition.end() && !rules.scheduling().readsRecords()) return offer(offset, offset, List.of());
+        if (offset >= partition.end() && !rules.scheduling().readsRecords()) return offer(offset, offset, _ -> null);
         pass(offset);
         return false;
     }
@@ -84,13 +139,98 @@ public final class Acquisition {
         return demand.isExact() ? demand.recordsMax() - count : Integer.MAX_VALUE;
     }
 
+    /// Looks at the unfinished records from `first` to `last` one by one, for as long as the member may get any.
+    private void examine(long first, long last, RecordTraits.Source records) {
+        long earliestMs = Machine.NEVER;
+        long at = first;
+        try {
+            while (at <= last && !isOver && wanted() > 0 && partition.mayLock(at, rules)) {
+                RecordTraits record = records.from(at);
+                // An offset without a record was compacted away.
+                boolean isGap = record == null || record.offset() > at;
+                long upTo = !isGap ? at : record == null ? last : Math.min(last, record.offset() - 1);
+                long dueMs = isGap ? skip(at, upTo) : consider(record, first);
+                examined++;
+                isOver |= dueMs == STOP;
+                if (dueMs == STOP) break;
+                earliestMs = Math.min(earliestMs, dueMs);
+                at = Math.min(last + 1, partition.nextUnfinished(upTo + 1));
+            }
+        } finally {
+            // If a record cannot be decoded, what was decided before it still holds.
+            examined(first, at, earliestMs);
+            cursor = at;
+        }
+    }
+
+    private void examined(long from, long to, long earliestMs) {
+        boolean hasReadNew = to > frontierAtFirst;
+        partition.examined(from, to, earliestMs);
+        if (!sweeps) return;
+        if (refused != SharePartition.NOTHING) backlog.sweptTo(refused);
+        else if (hasReadNew || backlog.frontier() >= logEnd && !hasWork(to, logEnd)) backlog.sweptAll();
+        else backlog.sweptTo(to);
+    }
+
+    /// Delivers an unfinished record, gives it up, or lets it wait.
+    ///
+    /// @param readFrom where this stretch of reading began
+    /// @return when the [Backlog] is to have it read again
+    private long consider(RecordTraits record, long readFrom) {
+        long offset = record.offset();
+        long key = rules.scheduling().isOrderedByKey() ? record.key() : RecordTraits.NO_KEY;
+        OffsetRun run = partition.runAt(offset);
+        if (run != null && run.state != DeliveryState.AVAILABLE) {
+            return partition.isHeldOutOfOrder(offset) ? STOP : Machine.NEVER;
+        }
+        boolean isKeyed = key != RecordTraits.NO_KEY;
+        if (run == null && isKeyed && !backlog.keys().knows(key) && !mayLearnKeyOf(record)) return STOP;
+        boolean hasTurn = !isKeyed || backlog.keys().meet(key, offset, readFrom);
+        boolean isGivenUp = record.isExpired() && (hasTurn || backlog.keys().mayGiveUpEarly(key));
+        long dueMs = record.dueInMs() <= 0 ? OffsetRun.AT_ONCE : nowMs + Math.min(record.dueInMs(), WAIT_MS_MAX);
+        if (run != null) {
+            considerAgain(offset, hasTurn ? key : RecordTraits.NO_KEY, hasTurn, isGivenUp, dueMs);
+            return Machine.NEVER;
+        }
+        if (!hasTurn && !isGivenUp) return Machine.NEVER;
+        if (dueMs != OffsetRun.AT_ONCE) return dueMs;
+        if (partition.isFull(offset, rules)) return nowMs;
+        if (!partition.mayFinish(offset, offset)) return partition.holdBack();
+        if (!isGivenUp) return takeNew(offset, offset, key) ? Machine.NEVER : nowMs;
+        partition.giveUp(partition.add(offset, offset, hasTurn ? key : RecordTraits.NO_KEY), rules);
+        return Machine.NEVER;
+    }
+
+    /// A record that has been delivered before is in memory, and waits there.
+    private void considerAgain(long offset, long key, boolean hasTurn, boolean isGivenUp, long dueMs) {
+        partition.cutAt(offset + 1);
+        OffsetRun run = partition.runFrom(offset);
+        run.key = key;
+        run.isBehindKey = !hasTurn;
+        if (isGivenUp) partition.giveUp(run, rules);
+        else if (dueMs != OffsetRun.AT_ONCE) partition.delay(run, dueMs);
+        else if (hasTurn && run.dueMs == OffsetRun.AT_ONCE) takeAgain(run, offset);
+    }
+
+    /// Without memory, a new key is taken in only if its record leaves at once.
+    private boolean mayLearnKeyOf(RecordTraits record) {
+        long offset = record.offset();
+        if (offset == partition.start() || partition.mayGrow()) return true;
+        if (record.dueInMs() <= 0 && !partition.isFull(offset, rules) && partition.mayFinish(offset, offset)) {
+            return true;
+        }
+        partition.reached(QueueLimit.MEMORY);
+        backlog.pause(nowMs + PAUSE_MS);
+        return false;
+    }
+
     private void takeAgain(OffsetRun run, long last) {
         long atOnce = rules.suspectsAtOnce(run.deliveries, run.lotSize);
         if (count == 0 && atOnce > 0) {
             suspectDeliveries = run.deliveries;
             suspectsLeft = atOnce;
         } else if (suspectsLeft > 0 ? run.deliveries != suspectDeliveries : atOnce > 0) {
-            isOver = true;
+            refuse(run.first);
             return;
         }
         long size = suspectsLeft > 0 ? Math.min(suspectsLeft, wanted()) : wanted();
@@ -100,31 +240,41 @@ public final class Acquisition {
         StateBatch.append(acquired, run.batch());
         count += run.size();
         cursor = run.last + 1;
+        lot = null;
         if (suspectsLeft > 0) {
             suspectsLeft -= run.size();
             isOver = suspectsLeft == 0;
         }
     }
 
-    private void takeNew(long batchLast) {
+    /// @param key of the only record, if that has the turn of its key
+    /// @return whether the member gets the records
+    private boolean takeNew(long first, long last, long key) {
         if (suspectDeliveries > 0) {
-            isOver = true;
-            return;
+            refuse(first);
+            return false;
         }
-        long first = partition.end();
-        long last = demand.isExact()
-                ? Math.min(batchLast, first + Math.min(wanted(), partition.room(rules)) - 1)
-                : batchLast;
-        if (lot != null && (demand.isExact() || lot.size() < demand.lotSize())) {
+        boolean isKeyed = key != RecordTraits.NO_KEY;
+        if (!isKeyed && lot != null && lot.last + 1 == first && (demand.isExact() || lot.size() < demand.lotSize())) {
             partition.prolong(lot, last);
-            acquired.removeLast();
+            acquired.set(acquired.size() - 1, lot.batch());
         } else {
-            lot = partition.extend(last, DeliveryState.ACQUIRED, 1);
-            partition.lock(lot, demand.member(), untilMs);
+            OffsetRun run = partition.add(first, last, key);
+            run.deliveries = 1;
+            run.lotSize = Math.max(run.lotSize, batchSize);
+            partition.lock(run, demand.member(), untilMs);
+            if (isKeyed) StateBatch.append(acquired, run.batch());
+            else acquired.add(run.batch());
+            lot = isKeyed ? null : run;
         }
-        acquired.add(lot.batch());
         count += last - first + 1;
         cursor = last + 1;
+        return true;
+    }
+
+    private void refuse(long offset) {
+        refused = offset;
+        isOver = true;
     }
 
     /// What the member has got, ascending.
@@ -135,5 +285,15 @@ public final class Acquisition {
     /// How many offsets that is.
     public long count() {
         return count;
+    }
+
+    /// How many records have been looked at one by one.
+    public int examined() {
+        return examined;
+    }
+
+    /// Whether any part of the log has been dealt with.
+    public boolean hasMoved() {
+        return cursor > began;
     }
 }

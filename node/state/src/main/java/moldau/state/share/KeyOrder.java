@@ -1,31 +1,155 @@
 package moldau.state.share;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
-/// For each key, the records of a share partition that members may still get or hold. Only the first has its turn.
+/// Which record of each key has its turn. The records behind it cost no memory: when the turn ends, the log is
+/// searched for the next one.
+///
+/// ```text
+///   has its turn ──finished──► unwritten ──► being written ──► searched for ──found──► has its turn
+///                                                  └──no later record──► forgotten ◄──not found──┘
+/// ```
+///
+/// A turn ends only when the share coordinator has stored that the record is finished. Before that, a crash would
+/// bring the record back behind its successor.
 final class KeyOrder {
-    private final Map<Long, TreeSet<Long>> offsets = new HashMap<>();
+    /// In place of the first offset of a key that is searched for.
+    private static final long SEARCHED = -2;
+    /// Of a boxed key in one of the sets or maps below.
+    private static final int ENTRY_BYTES = 64;
+    private static final int SEARCH_BYTES = 256;
 
-    void add(OffsetRun record, long key) {
-        assert record.size() == 1 && !record.isKeyKnown : record.batch();
-        record.isKeyKnown = true;
-        record.key = key;
-        if (key != RecordTraits.NO_KEY) offsets.computeIfAbsent(key, _ -> new TreeSet<>()).add(record.first);
+    private final KeyTable table = new KeyTable();
+    private Set<Long> unwritten = new HashSet<>();
+    private Set<Long> beingWritten = Set.of();
+    /// Whether records have left the log whose keys nobody can tell any more.
+    private boolean hasLostRecords;
+    /// By the offset that each has come to. Searches that meet go on as one.
+    private final TreeMap<Long, Search> searches = new TreeMap<>();
+    private Map<Long, Search> searchOfKey = new HashMap<>();
+
+    /// Keys that have no unfinished record before `from`.
+    private static final class Search {
+        final Set<Long> keys = new HashSet<>();
+        long from;
     }
 
-    void remove(OffsetRun record) {
-        if (record.key != RecordTraits.NO_KEY) {
-            TreeSet<Long> ofKey = offsets.get(record.key);
-            ofKey.remove(record.first);
-            if (ofKey.isEmpty()) offsets.remove(record.key);
+    boolean knows(long key) {
+        return table.first(key) != KeyTable.ABSENT;
+    }
+
+    /// Learns of an unfinished record. Records are met for the first time in the order of their offsets.
+    ///
+    /// @param readFrom all unfinished records from this offset up to `offset` have just been met
+    /// @return whether the record has its turn
+    boolean meet(long key, long offset, long readFrom) {
+        long first = table.first(key);
+        long last = first == KeyTable.ABSENT ? offset : Math.max(offset, table.last(key));
+        if (first == KeyTable.ABSENT || first == SEARCHED && endsSearch(key, offset, readFrom)) first = offset;
+        assert first <= offset : offset + " comes before the first record of its key, " + first;
+        table.put(key, first, last);
+        return first == offset;
+    }
+
+    private boolean endsSearch(long key, long offset, long readFrom) {
+        Search search = searchOfKey.get(key);
+        if (search.from < readFrom || search.from > offset) return false;
+        searchOfKey.remove(key);
+        search.keys.remove(key);
+        if (search.keys.isEmpty()) searches.remove(search.from);
+        return true;
+    }
+
+    /// Whether a record of this key may be given up before its turn. It may if that is written no later than the
+    /// end of the present turn.
+    boolean mayGiveUpEarly(long key) {
+        return table.first(key) != SEARCHED && !beingWritten.contains(key);
+    }
+
+    /// The record that has the turn of this key is accepted or given up.
+    void finished(long key) {
+        unwritten.add(key);
+    }
+
+    /// Records are gone from the log, and some of them may have had their turn.
+    void lostRecords() {
+        hasLostRecords = true;
+    }
+
+    /// How many keys wait for the share coordinator.
+    int unconfirmedCount() {
+        return unwritten.size() + beingWritten.size();
+    }
+
+    /// All that is finished by now goes to the share coordinator.
+    void writing(LongPredicate isFinished) {
+        assert beingWritten.isEmpty() : "one write at a time";
+        if (hasLostRecords) table.forEachKey(first -> first != SEARCHED && isFinished.test(first), unwritten::add);
+        hasLostRecords = false;
+        beingWritten = unwritten;
+        unwritten = new HashSet<>();
+    }
+
+    /// The share coordinator has stored it.
+    void written() {
+        for (long key : beingWritten) {
+            long first = table.first(key);
+            long last = table.last(key);
+            if (first == last) {
+                table.remove(key);
+                continue;
+            }
+            table.put(key, SEARCHED, last);
+            Search search = searches.computeIfAbsent(first + 1, _ -> new Search());
+            search.from = first + 1;
+            search.keys.add(key);
+            searchOfKey.put(key, search);
         }
-        record.isKeyKnown = false;
-        record.key = RecordTraits.NO_KEY;
+        beingWritten = Set.of();
     }
 
-    boolean hasTurn(OffsetRun record) {
-        return record.key == RecordTraits.NO_KEY || offsets.get(record.key).first() == record.first;
+    /// Where the first search from `from` on wants to read; [OffsetSet#NO_MORE] if there is none.
+    long nextSearch(long from) {
+        Long next = searches.ceilingKey(from);
+        return next == null ? OffsetSet.NO_MORE : next;
+    }
+
+    /// Moves searches on: every unfinished record from `from` to before `to` has been met.
+    ///
+    /// @param frontier no record from this offset on has ever been met, so searches end there
+    void searched(long from, long to, long frontier) {
+        if (nextSearch(from) >= to) return;
+        Map<Long, Search> passed = searches.subMap(from, true, to, true);
+        Search joined = null;
+        for (Search each : passed.values()) joined = joined == null ? each : join(joined, each);
+        passed.clear();
+        if (to < frontier) {
+            joined.from = to;
+            searches.put(to, joined);
+            return;
+        }
+        for (long key : joined.keys) {
+            table.remove(key);
+            searchOfKey.remove(key);
+        }
+        // A hash map never gives its array back.
+        if (searchOfKey.isEmpty()) searchOfKey = new HashMap<>();
+    }
+
+    private Search join(Search one, Search other) {
+        if (one.keys.size() < other.keys.size()) return join(other, one);
+        for (Long key : other.keys) searchOfKey.put(key, one);
+        one.keys.addAll(other.keys);
+        return one;
+    }
+
+    long heapBytes() {
+        return table.heapBytes() + ENTRY_BYTES * (unconfirmedCount() + 2L * searchOfKey.size())
+                + (long) SEARCH_BYTES * searches.size();
     }
 }

@@ -1,6 +1,6 @@
 package moldau.state.share;
 
-/// Offsets in a row that have had one fate so far.
+/// Unfinished offsets in a row that have had one fate so far.
 final class OffsetRun {
     static final long AT_ONCE = Long.MIN_VALUE;
 
@@ -15,9 +15,9 @@ final class OffsetRun {
     long lockedUntilMs;
     /// Available ones are not delivered before.
     long dueMs = AT_ONCE;
-    /// Kept by [KeyOrder], for a run of one record.
-    boolean isKeyKnown;
+    /// For a run of one record: the key whose turn it has, and whether it waits for that turn instead.
     long key = RecordTraits.NO_KEY;
+    boolean isBehindKey;
 
     OffsetRun(long first, long last, DeliveryState state, int deliveries) {
         this.first = first;

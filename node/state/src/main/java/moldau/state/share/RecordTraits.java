@@ -7,4 +7,11 @@ package moldau.state.share;
 /// @param dueInMs how long it is until it may be delivered; 0 or less if it may be
 public record RecordTraits(long offset, long key, long dueInMs, boolean isExpired) {
     public static final long NO_KEY = 0;
+
+    /// The records of one batch, which are decoded only as they are asked for: a compressed batch may have millions.
+    @FunctionalInterface
+    public interface Source {
+        /// The first record at `offset` or behind it; null if there is none. Offsets never fall from call to call.
+        RecordTraits from(long offset);
+    }
 }

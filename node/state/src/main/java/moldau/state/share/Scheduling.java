@@ -8,10 +8,6 @@ package moldau.state.share;
 /// @param ttlMs the age from which a record is given up instead of delivered; below 0 for none
 public record Scheduling(long backoffMs, long backoffMaxMs, String notBeforeHeader, boolean isOrderedByKey,
         long ttlMs) {
-    /// Of one partition, beyond the records that may be locked: a leader goes through them all with each change, and
-    /// the state that is stored has to fit into one record.
-    static final int WAITING_MAX = 10_000;
-
     public static final Scheduling NONE = new Scheduling(0, 0, "", false, -1);
 
     /// Whether the records of a batch have to be looked at one by one.
@@ -22,6 +18,12 @@ public record Scheduling(long backoffMs, long backoffMaxMs, String notBeforeHead
     /// Whether records may wait while later ones are delivered.
     boolean holdsBack() {
         return isOrderedByKey || backoffMs > 0 || !notBeforeHeader.isEmpty();
+    }
+
+    /// Whether what was learned from records under these settings also holds under the `other` ones.
+    boolean readsAlike(Scheduling other) {
+        return readsRecords() == other.readsRecords() && isOrderedByKey == other.isOrderedByKey
+                && notBeforeHeader.equals(other.notBeforeHeader);
     }
 
     /// How long a record waits that has come back after so many deliveries.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.share.ShareStateRecord.Snapshot;
@@ -17,14 +18,21 @@ import moldau.wire.Uuid;
 /// That log is not compacted. Each share partition has a snapshot in it and updates behind that; new snapshots
 /// take their place now and then, so that the log can be cut at [#neededFrom].
 public final class ShareCoordinator implements Machine<ShareStateRecord> {
+    /// The most that a state takes in a record or a message, whatever the topic would allow.
+    public static final int STATE_BYTES_MAX = 1_000_000;
+
+    /// Of a record and its batch, beside the group's name and the state.
+    private static final int OVERHEAD_BYTES = 256;
+    /// A leader may fill so much of a record with its bitmap. The rest is for what it has handed out by then.
+    private static final int BITMAP_PERCENT = 75;
     /// Of one sweep, so that they fit into a batch; the rest follows at once.
-    private static final int SWEPT_BATCHES_MAX = 10_000;
     private static final int SWEPT_RECORDS_MAX = 500;
     /// The leader epoch of a share partition that no leader has read yet.
     private static final int UNREAD = -1;
 
     private final Pace pace;
     private final PartitionCounts partitions;
+    private final IntSupplier batchBytesMax;
     private final Map<SharePartitionKey, Kept> kept = new TreeMap<>();
     private long end;
     /// The log's end at the last sweep: snapshots before it are old.
@@ -33,6 +41,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     private long changedEnd;
     private long sweepMs = NEVER;
     private long wallAheadMs;
+    private long heapBytes;
 
     /// @param updatesPerSnapshot `share.coordinator.snapshot.update.records.per.snapshot`
     /// @param sweepMs `share.coordinator.cold.partition.snapshot.interval.ms`
@@ -47,9 +56,12 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
 
     /// @param now the snapshot with its `updates` folded in
     /// @param offset of the snapshot
-    private record Kept(Snapshot now, long offset, int updates) {}
+    /// @param updatedBatches how many batches those updates have
+    private record Kept(Snapshot now, long offset, int updates, int updatedBatches) {}
 
-    public ShareCoordinator(Pace pace, PartitionCounts partitions) {
+    /// @param batchBytesMax the largest batch that the log takes
+    public ShareCoordinator(Pace pace, PartitionCounts partitions, IntSupplier batchBytesMax) {
+        this.batchBytesMax = batchBytesMax;
         this.pace = pace;
         this.partitions = partitions;
     }
@@ -110,7 +122,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         // A group that is made again counts its epochs anew. A leader that has not read its state writes of the former.
         boolean hasRead = asked.leaderEpoch() <= known.now.leaderEpoch();
         if (!hasRead || asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
-        return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)), StateAnswer.DONE);
+        return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)),
+                StateAnswer.DONE.withRoomBytes(roomBytes(asked.key())));
     }
 
     /// @return null if that leader may go on
@@ -125,18 +138,40 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
 
     private ShareStateRecord change(Kept known, int leaderEpoch, ShareProgress change, long wallMs) {
         Snapshot now = known.now;
-        return known.updates < pace.updatesPerSnapshot()
-                ? new Update(now.key(), now.snapshotEpoch(), leaderEpoch, change)
+        int batches = change.batches().size();
+        boolean isUpdate = known.updates < pace.updatesPerSnapshot()
+                && known.updatedBatches + batches <= ShareProgress.BATCHES_STORED_MAX
+                && batches <= stateBytesMax(now.key()) / ShareProgress.BATCH_BYTES;
+        return isUpdate ? new Update(now.key(), now.snapshotEpoch(), leaderEpoch, change)
                 : successor(now, leaderEpoch, now.progress().with(change), wallMs);
     }
 
-    private static Snapshot successor(Snapshot of, int leaderEpoch, ShareProgress progress, long wallMs) {
-        return new Snapshot(
-                of.key(), of.snapshotEpoch() + 1, of.stateEpoch(), leaderEpoch, progress, of.createdWallMs(), wallMs);
+    private Snapshot successor(Snapshot of, int leaderEpoch, ShareProgress progress, long wallMs) {
+        return new Snapshot(of.key(), of.snapshotEpoch() + 1, of.stateEpoch(), leaderEpoch,
+                progress.stored(stateBytesMax(of.key())), of.createdWallMs(), wallMs);
     }
 
-    private static StateAnswer told(Snapshot now) {
-        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress());
+    private int stateBytesMax(SharePartitionKey key) {
+        return Math.clamp(batchBytesMax.getAsInt() - overheadBytes(key), 0, STATE_BYTES_MAX);
+    }
+
+    /// A character takes at most three bytes in UTF-8.
+    private static int overheadBytes(SharePartitionKey key) {
+        return OVERHEAD_BYTES + 3 * key.group().length();
+    }
+
+    private int roomBytes(SharePartitionKey key) {
+        return Math.max(1, stateBytesMax(key) * BITMAP_PERCENT / 100);
+    }
+
+    private StateAnswer told(Snapshot now) {
+        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress(),
+                roomBytes(now.key()));
+    }
+
+    /// About how much memory the batches and bitmaps of all share partitions take.
+    public long heapBytes() {
+        return heapBytes;
     }
 
     private static Decision<ShareStateRecord, StateAnswer> refuse(short error, String why) {
@@ -156,14 +191,15 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         Kept known = kept.get(record.key());
         switch (record) {
             case Snapshot it -> {
-                kept.put(it.key(), new Kept(folded(it, it.leaderEpoch(), ShareProgress.NONE), offset, 0));
-                if (known != null && !known.now.progress().equals(it.progress())) changedEnd = end;
+                Snapshot now = folded(it, it.leaderEpoch(), ShareProgress.NONE);
+                kept.put(it.key(), new Kept(now, offset, 0, 0));
+                if (known != null && !known.now.progress().equals(now.progress())) changedEnd = end;
             }
             case Update it -> {
                 // Where the log was cut there are updates without their snapshot; a later one has them all.
                 if (known == null) return;
-                kept.put(it.key(),
-                        new Kept(folded(known.now, it.leaderEpoch(), it.change()), known.offset, known.updates + 1));
+                kept.put(it.key(), new Kept(folded(known.now, it.leaderEpoch(), it.change()), known.offset,
+                        known.updates + 1, known.updatedBatches + it.change().batches().size()));
                 changedEnd = end;
             }
             case Tombstone it -> {
@@ -171,6 +207,11 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
                 changedEnd = end;
             }
         }
+        heapBytes += heapBytes(kept.get(record.key())) - heapBytes(known);
+    }
+
+    private static long heapBytes(Kept of) {
+        return of == null ? 0 : of.now.progress().heapBytes();
     }
 
     private static Snapshot folded(Snapshot into, int leaderEpoch, ShareProgress change) {
@@ -197,18 +238,17 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
 
     private Decision<ShareStateRecord, Void> sweep(long oldBefore, long wallMs) {
         var records = new ArrayList<ShareStateRecord>();
-        int batches = 0;
+        long bytes = 0;
         for (Kept each : kept.values()) {
             Snapshot now = each.now;
-            if (partitions.of(now.key().topicId()) == 0) {
-                records.add(new Tombstone(now.key()));
-            } else if (each.offset < oldBefore) {
-                records.add(successor(now, now.leaderEpoch(), now.progress(), wallMs));
-                batches += now.progress().batches().size();
-            }
-            if (records.size() >= SWEPT_RECORDS_MAX || batches >= SWEPT_BATCHES_MAX) {
-                return Decision.first(records, () -> sweep(oldBefore, wallMs));
-            }
+            boolean isDeleted = partitions.of(now.key().topicId()) == 0;
+            if (!isDeleted && each.offset >= oldBefore) continue;
+            Snapshot renewed = isDeleted ? null : successor(now, now.leaderEpoch(), now.progress(), wallMs);
+            bytes += overheadBytes(now.key()) + (isDeleted ? 0 : renewed.progress().storedBytes());
+            boolean fits = records.size() < SWEPT_RECORDS_MAX
+                    && bytes <= Math.min(STATE_BYTES_MAX, batchBytesMax.getAsInt());
+            if (!fits && !records.isEmpty()) return Decision.first(records, () -> sweep(oldBefore, wallMs));
+            records.add(isDeleted ? new Tombstone(now.key()) : renewed);
         }
         return Decision.later(records);
     }

@@ -2,8 +2,8 @@ package moldau.state.share;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import moldau.state.Machine;
 import moldau.wire.Errors;
@@ -11,51 +11,80 @@ import moldau.wire.Errors;
 /// One partition as one share group works it off, in the memory of its leader.
 ///
 /// ```text
-///   finished │ runs: available, acquired, finished, in any order │ never delivered
-///          start                                                end
+///   finished │ finished, delivered or never delivered, in any order │ never delivered
+///          start                                                   end
 /// ```
 ///
+/// A finished record is a bit in a set. A record that is locked, has come back or waits for its dead letter is part
+/// of an [OffsetRun]. A record that was never delivered is only in the log, and the [Backlog] says when to read it.
+///
 /// Every change holds here at once and is gathered for the share coordinator: whoever hosts this takes it
-/// ([#takeChange]), has it written, and only then tells members that their acknowledgements count. If a write
-/// fails, this is thrown away and read anew. That a record is acquired is never written: after a change of leader it
-/// is available again. Neither is why a record waits ([Scheduling]): what its key and header say is read from the log
-/// again, and the delay of one that came back ends with the leadership.
+/// ([#takeChange]), has it written, says so ([#written]), and only then tells members that their acknowledgements
+/// count. If a write fails, this is thrown away and read anew. That a record is acquired is never written: after a
+/// change of leader it is available again. Neither is why a record waits ([Scheduling]): what its key and header say
+/// is read from the log again, and the delay of one that came back ends with the leadership.
 public final class SharePartition {
     /// No offset.
     public static final long NOTHING = -1;
+    /// How many records may be in runs beyond those that may be locked. Each of them may need a batch of its own in
+    /// the stored state.
+    public static final int RETRIES_MAX = 10_000;
 
-    /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
-    private static final long WAIT_MS_MAX = 3_600_000;
+    /// With so many unwritten batches nothing more is delivered, so that a write fits into a record.
+    private static final int CHANGES_MAX = 10_000;
+    /// So many runs are allowed even when the node's memory for queues is used up.
+    private static final int RUNS_GRANTED = 100;
+    private static final int RUN_BYTES = 144;
+    /// A record that is held back for the size of the state is tried again after so long.
+    private static final long HELD_BACK_MS = 10_000;
 
-    /// By their first offsets, without holes from `start` to `end`.
+    /// By their first offsets.
     private final TreeMap<Long, OffsetRun> runs = new TreeMap<>();
+    /// From `start` on.
+    private final OffsetSet finished;
     private final List<StateBatch> changes = new ArrayList<>();
+    private final QueueMemory.Account memory;
+    private Backlog backlog;
     private long start;
     private long end;
-    /// No lock ends earlier, and no wait.
+    /// No lock ends earlier, and no delay of a run.
     private long expiryMs = Machine.NEVER;
-    private final KeyOrder keys = new KeyOrder();
     private Scheduling scheduling = Scheduling.NONE;
-    /// How many records between start and end are so.
+    /// How many records are in runs, and how many of them are acquired.
+    private long runCount;
     private long lockedCount;
-    private long finishedCount;
-    /// The first that a member holds though its key is not known, as it was taken before order was asked for.
-    private long unorderedFrom = Long.MAX_VALUE;
+    private boolean isWriting;
+    /// Records whose keys are not known have been finished. Nothing is delivered before so many more writes are done.
+    private int writesAwaited;
+    /// See [StateAnswer#roomBytes].
+    private int roomBytes;
+    private boolean hasRoomInState = true;
+    /// The limit that last held a record back, and until when that counts.
+    private QueueLimit limit;
+    private long limitUntilMs;
 
     /// Records that came back, and are not delivered before a time.
     public record Delay(StateBatch records, long dueMs) {}
 
     /// @param stored with a start that is known
-    public SharePartition(ShareProgress stored) {
+    /// @param roomBytes see [StateAnswer#roomBytes]
+    public SharePartition(ShareProgress stored, int roomBytes, QueueMemory.Account memory) {
         assert stored.start() >= 0 : stored;
-        start = stored.start();
-        end = start;
-        for (StateBatch each : StateBatch.merged(stored.batches(), start)) {
-            if (each.first() > end) extend(each.first() - 1, DeliveryState.AVAILABLE, 0);
-            boolean wasLocked = each.state() == DeliveryState.ACQUIRED;
-            extend(each.last(), wasLocked ? DeliveryState.AVAILABLE : each.state(), each.deliveries());
+        ShareProgress known = ShareProgress.NONE.with(stored).withFinishedInBitmap();
+        this.roomBytes = roomBytes;
+        this.memory = memory;
+        this.finished = known.bitmap().copy();
+        start = known.start();
+        end = Math.max(start, finished.end());
+        backlog = new Backlog(finished, start, Long.MIN_VALUE);
+        for (StateBatch each : known.batches()) {
+            end = Math.max(end, each.last() + 1);
+            boolean isArchiving = each.state() == DeliveryState.ARCHIVING;
+            if (each.deliveries() == 0 && !isArchiving) continue;
+            OffsetRun run = add(each.first(), each.last(), RecordTraits.NO_KEY);
+            run.deliveries = each.deliveries();
+            if (isArchiving) run.state = DeliveryState.ARCHIVING;
         }
-        tidy();
     }
 
     /// The first offset that is not finished.
@@ -63,72 +92,156 @@ public final class SharePartition {
         return start;
     }
 
-    /// The lowest offset that could be given to a member; [#NOTHING] if too much is in flight.
+    /// The lowest offset where there could be something to give to a member; [#NOTHING] if too much is in flight.
     public long nextOffset(DeliveryRules rules) {
         return nextOffset(start, rules);
     }
 
-    long nextOffset(long from, DeliveryRules rules) {
+    long nextOffset(long offset, DeliveryRules rules) {
         follow(rules.scheduling());
+        long from = Math.max(offset, start);
         if (scheduling.holdsBack() && lockedCount >= rules.locksMax()) return NOTHING;
+        if (writesAwaited > 0 || changes.size() >= CHANGES_MAX) return NOTHING;
+        long next = scheduling.readsRecords() ? nextToRead(from, rules) : nextUndelivered(from, rules);
         for (OffsetRun each : reaching(from)) {
-            if (each.first > unorderedFrom) return NOTHING;
-            if (each.state == DeliveryState.AVAILABLE && isOpen(each)) return Math.max(from, each.first);
+            if (each.first >= next) break;
+            if (isReady(each)) return Math.max(from, each.first);
         }
-        return room(rules) > 0 && unorderedFrom >= end ? end : NOTHING;
+        return next != OffsetSet.NO_MORE && mayLock(next, rules) ? next : NOTHING;
     }
 
-    /// Where order counts, a record whose key is not known has to be read even if it waits: others may be behind it.
-    private boolean isOpen(OffsetRun run) {
-        return scheduling.isOrderedByKey() && !run.isKeyKnown || run.dueMs == OffsetRun.AT_ONCE && keys.hasTurn(run);
+    private boolean isReady(OffsetRun run) {
+        return run.state == DeliveryState.AVAILABLE && run.dueMs == OffsetRun.AT_ONCE && !run.isBehindKey
+                && (!scheduling.readsRecords() || run.first < backlog.frontier());
     }
 
-    /// How many records that were never delivered may be. A record that waits until tomorrow must not stop the
-    /// partition, so then it does not count how far the end is from the start.
-    long room(DeliveryRules rules) {
-        if (!scheduling.holdsBack()) return rules.locksMax() - (end - start);
-        long unfinished = end - start - finishedCount;
-        return Math.min(rules.locksMax() - lockedCount, rules.locksMax() + Scheduling.WAITING_MAX - unfinished);
+    private long nextUndelivered(long from, DeliveryRules rules) {
+        long next = finished.nextAbsent(from);
+        for (OffsetRun each : reaching(next)) {
+            if (each.first > next) break;
+            next = finished.nextAbsent(each.last + 1);
+        }
+        return isFull(next, rules) ? OffsetSet.NO_MORE : next;
+    }
+
+    private long nextToRead(long from, DeliveryRules rules) {
+        long next = backlog.nextSearch(from, start);
+        long due = backlog.nextDue(from);
+        if (due < next && !isFull(due, rules)) next = due;
+        long frontier = backlog.frontier();
+        if (frontier < from || backlog.isPaused() || isHeldOutOfOrder(frontier)) return next;
+        // Runs that a former leader left have to be read before they can be delivered, and so make room.
+        return !isFull(frontier, rules) || !reaching(frontier).isEmpty() ? Math.min(next, frontier) : next;
+    }
+
+    /// Whether a member took this record before order was asked for. Later records wait: they may have its key.
+    boolean isHeldOutOfOrder(long offset) {
+        if (!scheduling.isOrderedByKey() || offset < backlog.frontier()) return false;
+        OffsetRun run = runAt(offset);
+        return run != null && run.state == DeliveryState.ACQUIRED;
+    }
+
+    /// Whether `share.partition.max.record.locks` allows this record to be locked. A record that waits until tomorrow
+    /// must not stop the partition, so where records wait it does not count how far the end is from the start.
+    boolean mayLock(long offset, DeliveryRules rules) {
+        return scheduling.holdsBack() ? lockedCount < rules.locksMax() : offset < end || end - start < rules.locksMax();
+    }
+
+    /// Whether there is no room for a new run at this offset.
+    boolean isFull(long offset, DeliveryRules rules) {
+        return offset != start && fullness(rules) != null;
+    }
+
+    private QueueLimit fullness(DeliveryRules rules) {
+        if (runCount >= rules.locksMax() + RETRIES_MAX) return QueueLimit.RETRIES;
+        boolean hasMany = runs.size() + backlog.keys().unconfirmedCount() >= RUNS_GRANTED;
+        return hasMany && scheduling.holdsBack() && !mayGrow() ? QueueLimit.MEMORY : null;
+    }
+
+    boolean mayGrow() {
+        return memory.mayGrow();
+    }
+
+    /// Whether the state can note that these offsets are finished. Offsets that continue a range of finished or
+    /// delivered ones add no range, so they always can.
+    boolean mayFinish(long first, long last) {
+        if (hasRoomInState && mayGrow() || !scheduling.holdsBack()) return true;
+        if (first <= start || finished.contains(first - 1)) return true;
+        Map.Entry<Long, OffsetRun> before = runs.floorEntry(last);
+        return before != null && before.getValue().last >= first - 1;
+    }
+
+    /// Notes that [#mayFinish] has refused a record.
+    ///
+    /// @return when to try that record again
+    long holdBack() {
+        reached(hasRoomInState ? QueueLimit.MEMORY : QueueLimit.STATE_SIZE);
+        return backlog.nowMs() + HELD_BACK_MS;
+    }
+
+    void reached(QueueLimit now) {
+        limit = now;
+        limitUntilMs = backlog.nowMs() + 2 * HELD_BACK_MS;
+    }
+
+    /// The limit that holds records back now; null if none does.
+    public QueueLimit limit(DeliveryRules rules) {
+        if (limit != null && backlog.nowMs() >= limitUntilMs) limit = null;
+        return limit != null || !scheduling.holdsBack() ? limit : fullness(rules);
+    }
+
+    /// The last offset of the records in a row, from `first` on, that may be delivered for the first time.
+    ///
+    /// @param countMax 0 if the member takes a batch whole
+    long lastToTake(long first, long batchLast, long countMax, DeliveryRules rules) {
+        long count = rules.locksMax() + RETRIES_MAX - runCount;
+        if (countMax > 0) {
+            long inFlight = scheduling.holdsBack() ? lockedCount : first < end ? 0 : end - start;
+            count = Math.min(count, Math.min(countMax, rules.locksMax() - inFlight));
+        }
+        Long nextRun = runs.ceilingKey(first);
+        long behind = Math.min(finished.nextPresent(first), nextRun == null ? OffsetSet.NO_MORE : nextRun);
+        if (first < end) behind = Math.min(behind, end);
+        return Math.min(Math.min(batchLast, behind - 1), first + Math.max(1, count) - 1);
+    }
+
+    /// The backlog as it is under these rules and at this time.
+    Backlog backlog(DeliveryRules rules, long nowMs) {
+        follow(rules.scheduling());
+        backlog.advance(nowMs);
+        measure();
+        return backlog;
     }
 
     /// Under other settings nothing waits for the old reasons.
     private void follow(Scheduling wanted) {
         if (wanted == scheduling) return;
-        boolean isOther = !wanted.equals(scheduling);
+        Scheduling former = scheduling;
         scheduling = wanted;
-        if (!isOther) return;
+        if (wanted.equals(former)) return;
+        for (OffsetRun each : runs.values()) each.dueMs = OffsetRun.AT_ONCE;
+        if (wanted.readsAlike(former)) return;
         for (OffsetRun each : runs.values()) {
-            each.dueMs = OffsetRun.AT_ONCE;
-            if (!wanted.isOrderedByKey()) keys.remove(each);
+            each.key = RecordTraits.NO_KEY;
+            each.isBehindKey = false;
         }
+        backlog = new Backlog(finished, start, backlog.nowMs());
+        writesAwaited = 0;
+        if (wanted.isOrderedByKey()) awaitWrites();
+    }
+
+    private void awaitWrites() {
+        writesAwaited = (isWriting ? 1 : 0) + (hasChanged() ? 1 : 0);
+    }
+
+    /// See [Backlog#examined].
+    void examined(long from, long to, long earliestMs) {
+        end = Math.max(end, to);
+        backlog.examined(from, to, earliestMs, mayGrow());
         tidy();
     }
 
-    /// Learns what decides when the available records from `first` to `last` are delivered. They are of one batch.
-    ///
-    /// @param records ascending; an offset without one was compacted away
-    void schedule(long first, long last, List<RecordTraits> records, DeliveryRules rules, long nowMs) {
-        if (last >= end) extend(last, DeliveryState.AVAILABLE, 0);
-        boolean hasGivenUp = false;
-        long next = first;
-        for (RecordTraits each : records) {
-            if (each.offset() < next || each.offset() > last) continue;
-            if (each.offset() > next) skip(next, each.offset() - 1);
-            next = each.offset() + 1;
-            boolean isPlain = !scheduling.isOrderedByKey() && !each.isExpired() && each.dueInMs() <= 0;
-            if (isPlain || each.offset() < start || stateOf(each.offset()) != DeliveryState.AVAILABLE) continue;
-            cutAt(next);
-            OffsetRun record = runFrom(each.offset());
-            if (scheduling.isOrderedByKey() && !record.isKeyKnown) keys.add(record, each.key());
-            if (each.isExpired()) giveUp(record, rules);
-            else if (each.dueInMs() > 0) delay(record, nowMs + Math.min(each.dueInMs(), WAIT_MS_MAX));
-            hasGivenUp |= each.isExpired();
-        }
-        if (next <= last) skip(next, last);
-        if (hasGivenUp) tidy();
-    }
-
-    private void delay(OffsetRun run, long dueMs) {
+    void delay(OffsetRun run, long dueMs) {
         run.dueMs = Math.max(run.dueMs, dueMs);
         expiryMs = Math.min(expiryMs, run.dueMs);
     }
@@ -137,7 +250,7 @@ public final class SharePartition {
     public List<Delay> delays() {
         return runs.values().stream()
                 .filter(each -> each.state == DeliveryState.AVAILABLE && each.dueMs != OffsetRun.AT_ONCE)
-                .filter(each -> each.deliveries > 0).map(each -> new Delay(each.batch(), each.dueMs)).toList();
+                .map(each -> new Delay(each.batch(), each.dueMs)).toList();
     }
 
     /// Lets records wait on that are as they were. The group may have been put to other offsets since.
@@ -155,9 +268,26 @@ public final class SharePartition {
         return end;
     }
 
-    /// @param offset from the start to before the end
+    /// How many records between the start and the end are not finished. A new leader has to read them again.
+    public long unfinishedCount() {
+        return end - start - finished.count();
+    }
+
+    long nextUnfinished(long from) {
+        return finished.nextAbsent(Math.max(from, start));
+    }
+
+    /// All finished records count as acknowledged here.
     DeliveryState stateOf(long offset) {
-        return runs.floorEntry(offset).getValue().state;
+        if (nextUnfinished(offset) > offset) return DeliveryState.ACKNOWLEDGED;
+        OffsetRun run = runAt(offset);
+        return run == null ? DeliveryState.AVAILABLE : run.state;
+    }
+
+    /// @return null if the record is finished or was never delivered
+    OffsetRun runAt(long offset) {
+        Map.Entry<Long, OffsetRun> before = runs.floorEntry(offset);
+        return before == null || before.getValue().last < offset ? null : before.getValue();
     }
 
     /// The run that begins at `offset`, which is made to.
@@ -167,27 +297,29 @@ public final class SharePartition {
     }
 
     void cutAt(long offset) {
-        if (offset <= start || offset >= end) return;
-        OffsetRun around = runs.floorEntry(offset).getValue();
-        if (around.first < offset) runs.put(offset, around.cut(offset));
+        OffsetRun around = runAt(offset);
+        if (around != null && around.first < offset) runs.put(offset, around.cut(offset));
     }
 
-    /// Adds a run from the end up to `last`.
-    OffsetRun extend(long last, DeliveryState state, int deliveries) {
-        var run = new OffsetRun(end, last, state, deliveries);
-        if (state == DeliveryState.ACQUIRED) lockedCount += run.size();
-        runs.put(end, run);
-        end = last + 1;
+    /// Makes a run of records that were never delivered.
+    OffsetRun add(long first, long last, long key) {
+        assert first >= start && !finished.contains(first) && runAt(last) == null : first + ", " + last;
+        var run = new OffsetRun(first, last, DeliveryState.AVAILABLE, 0);
+        run.key = key;
+        runs.put(first, run);
+        runCount += run.size();
+        end = Math.max(end, last + 1);
         return run;
     }
 
-    /// Makes the last run reach up to `last`.
+    /// Makes a locked run reach up to `last`.
     void prolong(OffsetRun run, long last) {
-        assert run.last + 1 == end && last >= end : run.last + ", " + last;
+        assert run.state == DeliveryState.ACQUIRED && last > run.last : run.last + ", " + last;
         lockedCount += last - run.last;
+        runCount += last - run.last;
         run.last = last;
-        run.lotSize = run.size();
-        end = last + 1;
+        run.lotSize = Math.max(run.lotSize, run.size());
+        end = Math.max(end, last + 1);
     }
 
     void lock(OffsetRun run, String member, long untilMs) {
@@ -201,13 +333,24 @@ public final class SharePartition {
     /// From `first` to `last` the log has nothing to deliver: it is deleted, compacted away, aborted, or a marker.
     /// What members hold of it stays theirs.
     public void skip(long first, long last) {
-        if (last < Math.max(first, start)) return;
-        assert first <= end : first + " > " + end;
-        if (last >= end) extend(last, DeliveryState.AVAILABLE, 0);
-        for (OffsetRun each : exactly(first, last)) {
+        long from = Math.max(first, start);
+        if (last < from) return;
+        end = Math.max(end, last + 1);
+        for (OffsetRun each : exactly(from, last)) {
+            skipUndelivered(from, each.first - 1);
             if (each.state == DeliveryState.AVAILABLE) settle(each, DeliveryState.ARCHIVED);
+            from = each.last + 1;
         }
+        skipUndelivered(from, last);
         tidy();
+    }
+
+    private void skipUndelivered(long from, long last) {
+        long first = finished.nextAbsent(from);
+        if (first > last) return;
+        if (first < backlog.frontier()) backlog.keys().lostRecords();
+        finish(first, last);
+        StateBatch.append(changes, new StateBatch(first, last, DeliveryState.ARCHIVED, 0));
     }
 
     /// Takes all that a member says, or nothing of it.
@@ -245,16 +388,17 @@ public final class SharePartition {
                     "The group does not let locks be renewed: share.renew.acknowledge.enable is false.");
         }
         if (said.last() >= end) {
-            return new Objection(runs.isEmpty() ? Errors.INVALID_RECORD_STATE : Errors.INVALID_REQUEST,
+            return new Objection(start == end ? Errors.INVALID_RECORD_STATE : Errors.INVALID_REQUEST,
                     "Offset " + said.last() + " has not been handed out by this leader.");
         }
         // What lies before the start is finished, whoever did it: there is nothing to object to, or to keep.
         if (said.first() < start && said.kind() == Acknowledgement.Kind.RENEW) return notHeld(said.first());
-        for (OffsetRun run : reaching(said.first())) {
-            if (run.first > said.last()) break;
-            boolean isHeld = run.state == DeliveryState.ACQUIRED && run.owner.equals(member);
-            boolean isAgreed = said.kind() == Acknowledgement.Kind.GAP && run.state.isFinished();
-            if (!isHeld && !isAgreed) return notHeld(Math.max(run.first, said.first()));
+        for (long at = Math.max(start, said.first()); at <= said.last(); ) {
+            OffsetRun run = runAt(at);
+            boolean isHeld = run != null && run.state == DeliveryState.ACQUIRED && run.owner.equals(member);
+            boolean isAgreed = said.kind() == Acknowledgement.Kind.GAP && finished.contains(at);
+            if (!isHeld && !isAgreed) return notHeld(at);
+            at = isHeld ? run.last + 1 : finished.nextAbsent(at);
         }
         return null;
     }
@@ -266,7 +410,8 @@ public final class SharePartition {
 
     /// The member is gone: what it holds is for others.
     public void releaseAll(String member, DeliveryRules rules, long nowMs) {
-        for (OffsetRun each : runs.values()) {
+        follow(rules.scheduling());
+        for (OffsetRun each : List.copyOf(runs.values())) {
             if (each.state == DeliveryState.ACQUIRED && each.owner.equals(member)) release(each, rules, nowMs);
         }
         tidy();
@@ -274,9 +419,11 @@ public final class SharePartition {
 
     /// Ends the locks and the waits whose time is up.
     public void expire(DeliveryRules rules, long nowMs) {
+        follow(rules.scheduling());
+        backlog.advance(nowMs);
         if (nowMs < expiryMs) return;
         expiryMs = Machine.NEVER;
-        for (OffsetRun each : runs.values()) {
+        for (OffsetRun each : List.copyOf(runs.values())) {
             if (each.dueMs <= nowMs) each.dueMs = OffsetRun.AT_ONCE;
             else expiryMs = Math.min(expiryMs, each.dueMs);
             if (each.state != DeliveryState.ACQUIRED) continue;
@@ -288,17 +435,20 @@ public final class SharePartition {
 
     /// When [#expire] is wanted; perhaps earlier than a lock or a wait ends, never later.
     public long nextDeadlineMs() {
-        return expiryMs;
+        return Math.min(expiryMs, backlog.nextDeadlineMs());
     }
 
     /// The first records that wait for their dead letters, `countMax` at most; null if none does.
     public StateBatch nextDeadLetters(int countMax) {
+        var dead = new ArrayList<StateBatch>(2);
         for (OffsetRun each : runs.values()) {
-            if (each.state != DeliveryState.ARCHIVING) continue;
-            long last = Math.min(each.last, each.first + countMax - 1);
-            return new StateBatch(each.first, last, each.state, each.deliveries);
+            if (each.state == DeliveryState.ARCHIVING) StateBatch.append(dead, each.batch());
+            if (dead.size() > 1 || !dead.isEmpty() && dead.getFirst().size() >= countMax) break;
         }
-        return null;
+        if (dead.isEmpty()) return null;
+        StateBatch first = dead.getFirst();
+        return new StateBatch(
+                first.first(), Math.min(first.last(), first.first() + countMax - 1), first.state(), first.deliveries());
     }
 
     /// The dead letters of these records are in their topic, or never will be.
@@ -313,12 +463,25 @@ public final class SharePartition {
         return !changes.isEmpty();
     }
 
-    /// What has changed since the last call.
+    /// What has changed since the last call. The next call comes after [#written].
     public ShareProgress takeChange() {
         var change = new ShareProgress(
-                start, Math.clamp(finishedCount, 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
+                start, Math.clamp(finished.count(), 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
         changes.clear();
+        isWriting = true;
+        backlog.keys().writing(offset -> nextUnfinished(offset) > offset);
         return change;
+    }
+
+    /// The share coordinator has stored the last change, so the keys of its finished records are free.
+    ///
+    /// @param room see [StateAnswer#roomBytes]
+    public void written(int room) {
+        isWriting = false;
+        writesAwaited = Math.max(0, writesAwaited - 1);
+        roomBytes = room;
+        backlog.written();
+        measure();
     }
 
     /// Whether nothing but its [#delays] would be lost if this were dropped and read anew.
@@ -338,63 +501,59 @@ public final class SharePartition {
         if (rules.scheduling().backoffMs() > 0) delay(run, nowMs + rules.scheduling().delayMs(run.deliveries));
     }
 
-    private void giveUp(OffsetRun run, DeliveryRules rules) {
+    void giveUp(OffsetRun run, DeliveryRules rules) {
         settle(run, rules.keepsDeadLetters() ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED);
     }
 
     private void settle(OffsetRun run, DeliveryState state) {
         assert !run.state.isFinished() : run.batch();
+        boolean endsUnknownKey = state != DeliveryState.AVAILABLE && isHeldOutOfOrder(run.first);
+        if (run.state == DeliveryState.ACQUIRED) lockedCount -= run.size();
         run.state = state;
         run.owner = null;
-        if (state != DeliveryState.AVAILABLE) keys.remove(run);
         StateBatch.append(changes, run.batch());
+        if (state == DeliveryState.AVAILABLE) return;
+        if (endsUnknownKey) awaitWrites();
+        if (run.key != RecordTraits.NO_KEY) backlog.keys().finished(run.key);
+        run.key = RecordTraits.NO_KEY;
+        if (!state.isFinished()) return;
+        runs.remove(run.first);
+        runCount -= run.size();
+        finish(run.first, run.last);
+    }
+
+    private void finish(long first, long last) {
+        finished.add(first, last);
+        // A record that was held back may go now that it continues a range.
+        if (limit != null) backlog.lookAgain(finished.nextAbsent(last));
     }
 
     /// The runs from the one that holds `offset` on.
     private Collection<OffsetRun> reaching(long offset) {
-        if (offset >= end) return List.of();
-        return offset <= start ? runs.values() : runs.tailMap(runs.floorKey(offset)).values();
+        OffsetRun around = runAt(offset);
+        return runs.tailMap(around == null ? offset : around.first).values();
     }
 
-    private Collection<OffsetRun> exactly(long first, long last) {
+    /// A copy, so that the caller may finish them.
+    private List<OffsetRun> exactly(long first, long last) {
         cutAt(first);
         cutAt(last + 1);
-        return runs.subMap(first, true, last, true).values();
+        return List.copyOf(runs.subMap(first, true, last, true).values());
     }
 
-    /// Moves the start over what is finished, makes one of runs in a row that nobody will get again, and counts.
+    /// Moves the start over what is finished.
     private void tidy() {
-        OffsetRun before = null;
-        lockedCount = 0;
-        finishedCount = 0;
-        unorderedFrom = Long.MAX_VALUE;
-        for (Iterator<OffsetRun> all = runs.values().iterator(); all.hasNext(); ) {
-            OffsetRun run = all.next();
-            if (run.state.isFinished() && before == null) {
-                start = run.last + 1;
-                all.remove();
-                continue;
-            }
-            count(run);
-            if (before != null && endAlike(before, run)) {
-                before.last = run.last;
-                all.remove();
-            } else {
-                assert run.first == (before == null ? start : before.last + 1) : run.batch();
-                before = run;
-            }
-        }
+        start = finished.nextAbsent(start);
+        finished.removeBelow(start);
+        backlog.movedOn(start);
+        assert start <= end && lockedCount <= runCount && runs.isEmpty() == (runCount == 0) : start + ", " + runCount;
+        measure();
     }
 
-    private void count(OffsetRun run) {
-        if (run.state.isFinished()) finishedCount += run.size();
-        if (run.state != DeliveryState.ACQUIRED) return;
-        lockedCount += run.size();
-        if (scheduling.isOrderedByKey() && !run.isKeyKnown) unorderedFrom = Math.min(unorderedFrom, run.first);
-    }
-
-    private static boolean endAlike(OffsetRun one, OffsetRun next) {
-        if (one.state.isFinished()) return next.state.isFinished();
-        return one.state == DeliveryState.ARCHIVING && next.state == one.state && next.deliveries == one.deliveries;
+    /// Tells the node what this holds, and finds out whether the stored state may grow.
+    private void measure() {
+        boolean mayWait = scheduling.holdsBack();
+        memory.holds(mayWait ? finished.heapBytes() + backlog.heapBytes() + (long) RUN_BYTES * runs.size() : 0);
+        hasRoomInState = !mayWait || ShareProgress.hasRoom(finished, roomBytes);
     }
 }

@@ -1,6 +1,7 @@
 package moldau.state.share;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// How far a group is with a partition; in a write, what has changed about that.
@@ -9,44 +10,107 @@ import java.util.List;
 ///     leaves it alone
 /// @param finished how many records from `start` on are finished too; [#UNKNOWN] if the writer did not say
 /// @param batches records from `start` on; of those not named nothing is known, so they are available
-public record ShareProgress(long start, int finished, List<StateBatch> batches) {
+/// @param bitmap more finished records. Behind records that wait there are too many to name them in `batches`.
+///     Nobody changes it. Apache Kafka does not know of it, and delivers a record again that only the bitmap names
+public record ShareProgress(long start, int finished, List<StateBatch> batches, OffsetSet bitmap) {
     public static final int UNKNOWN = -1;
+    private static final OffsetSet NO_BITMAP = new OffsetSet();
     public static final ShareProgress NONE = startingAt(UNKNOWN);
 
     /// With more batches it is forgotten how, and after how many deliveries, records were finished.
     static final int BATCHES_APART_MAX = 100;
+    /// The most batches in a snapshot, and in the updates behind it. Twice as many still fit into the one record that
+    /// a share coordinator without bitmaps makes of both.
+    static final int BATCHES_STORED_MAX = 20_000;
+    static final int BATCH_BYTES = 20;
+    private static final int BATCH_HEAP_BYTES = 48;
+
+    public ShareProgress(long start, int finished, List<StateBatch> batches) {
+        this(start, finished, batches, NO_BITMAP);
+    }
 
     public static ShareProgress startingAt(long start) {
         return new ShareProgress(start, start == UNKNOWN ? UNKNOWN : 0, List.of());
     }
 
+    /// Whether a share coordinator could store more ranges of finished records than these.
+    ///
+    /// @param roomBytes see [StateAnswer#roomBytes]
+    static boolean hasRoom(OffsetSet finished, int roomBytes) {
+        if (roomBytes != StateAnswer.NO_BITMAPS) return finished.storedBytes() < roomBytes;
+        return finished.count() < BATCHES_STORED_MAX || finished.rangeCount() < BATCHES_STORED_MAX;
+    }
+
     /// This with a change. Changes may come twice and late, so what is finished is counted and not believed.
     ShareProgress with(ShareProgress change) {
+        assert bitmap.isEmpty() || change.bitmap.isEmpty() : "only a whole state has a bitmap";
         long from = Math.max(start, change.start);
         var claims = new ArrayList<>(batches);
         claims.addAll(change.batches);
         List<StateBatch> merged = StateBatch.merged(claims, from);
+        OffsetSet known = bitmap.isEmpty() ? change.bitmap : bitmap;
+        if (!known.isEmpty() || merged.size() > BATCHES_APART_MAX) {
+            return new ShareProgress(from, UNKNOWN, merged, known).withFinishedInBitmap();
+        }
         // Apache's leaders tell a start that lags behind what they have finished.
         while (!merged.isEmpty() && merged.getFirst().first() == from && merged.getFirst().state().isFinished()) {
             from = merged.removeFirst().last() + 1;
         }
-        if (merged.size() > BATCHES_APART_MAX) merged = withFinishedJoined(merged);
         long count = 0;
         for (StateBatch each : merged) if (each.state().isFinished()) count += each.size();
         return new ShareProgress(from, from == UNKNOWN ? UNKNOWN : Math.clamp(count, 0, Integer.MAX_VALUE), merged);
     }
 
-    /// Behind a record that waits for its time any number are finished, each in its own way. Told apart, they would
-    /// outgrow the record that a snapshot has to fit into.
-    private static List<StateBatch> withFinishedJoined(List<StateBatch> batches) {
-        var joined = new ArrayList<StateBatch>();
+    /// The same progress, with only unfinished records in its batches. These are ascending and do not overlap.
+    ShareProgress withFinishedInBitmap() {
+        OffsetSet all = bitmap.copy();
+        for (StateBatch each : batches) if (each.state().isFinished()) all.add(each.first(), each.last());
+        var unfinished = new ArrayList<StateBatch>();
         for (StateBatch each : batches) {
-            StateBatch before = joined.isEmpty() ? each : joined.getLast();
-            boolean joins = before.state().isFinished() && each.state().isFinished();
-            StateBatch.append(joined,
-                    joins ? new StateBatch(each.first(), each.last(), before.state(), before.deliveries()) : each);
+            if (each.state().isFinished()) continue;
+            for (long first = all.nextAbsent(each.first()); first <= each.last(); ) {
+                long last = Math.min(each.last(), all.nextPresent(first) - 1);
+                unfinished.add(new StateBatch(first, last, each.state(), each.deliveries()));
+                first = all.nextAbsent(last + 1);
+            }
         }
-        return joined;
+        if (start == UNKNOWN) return new ShareProgress(UNKNOWN, UNKNOWN, unfinished, all);
+        long from = all.nextAbsent(start);
+        all.removeBelow(from);
+        return new ShareProgress(from, Math.clamp(all.count(), 0, Integer.MAX_VALUE), unfinished, all);
+    }
+
+    /// This as it is put into a record or a message. As much as possible is said in batches, which Apache Kafka
+    /// reads, and the bitmap is there only if the batches cannot say all.
+    ///
+    /// What does not fit into `bytesMax` is left out, and would be delivered again. Leaders keep within
+    /// [StateAnswer#roomBytes], so this happens only after the largest size of a record has been lowered.
+    public ShareProgress stored(int bytesMax) {
+        int batchesMax = Math.min(BATCHES_STORED_MAX, bytesMax / BATCH_BYTES);
+        if (bitmap.isEmpty() && batches.size() <= batchesMax) return this;
+        OffsetSet kept = NO_BITMAP;
+        if (batches.size() + bitmap.rangeCount() > batchesMax) {
+            byte[] bytes = bitmap.toBytes(bytesMax);
+            kept = OffsetSet.of(bytes);
+            batchesMax = Math.clamp((bytesMax - bytes.length) / BATCH_BYTES, 0, batchesMax);
+        }
+        var named = new ArrayList<>(batches.subList(0, Math.min(batches.size(), batchesMax)));
+        for (long first = bitmap.nextPresent(0); first != OffsetSet.NO_MORE && named.size() < batchesMax; ) {
+            long behind = bitmap.nextAbsent(first);
+            named.add(new StateBatch(first, behind - 1, DeliveryState.ACKNOWLEDGED, 1));
+            first = bitmap.nextPresent(behind);
+        }
+        named.sort(Comparator.comparingLong(StateBatch::first));
+        return new ShareProgress(start, finished, named, kept);
+    }
+
+    /// The bytes of its batches and its bitmap in a record.
+    int storedBytes() {
+        return BATCH_BYTES * batches.size() + bitmap.toBytes().length;
+    }
+
+    long heapBytes() {
+        return (long) BATCH_HEAP_BYTES * batches.size() + bitmap.heapBytes();
     }
 
     /// How many records before `endOffset` are not finished; [#UNKNOWN] if that cannot be said.

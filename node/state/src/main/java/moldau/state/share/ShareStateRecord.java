@@ -10,7 +10,8 @@ import moldau.wire.record.ShareUpdateKey;
 import moldau.wire.record.ShareUpdateValue;
 import moldau.wire.record.ShareValue;
 
-/// A record of `__share_group_state`, and its bytes, which are Kafka's.
+/// A record of `__share_group_state`, and its bytes, which are Kafka's. Only a large snapshot has a tagged field that
+/// Kafka skips: see [ShareProgress#stored].
 public sealed interface ShareStateRecord {
     SharePartitionKey key();
 
@@ -41,7 +42,7 @@ public sealed interface ShareStateRecord {
                     new ShareProgress(it.startOffset(), it.deliveryCompleteCount(), it.stateBatches().stream()
                             .map(row -> StateBatch.of(
                                     row.firstOffset(), row.lastOffset(), row.deliveryState(), row.deliveryCount()))
-                            .toList()),
+                            .toList(), OffsetSet.of(it.finishedBitmap())),
                     it.createTimestamp(), it.writeTimestamp());
             case ShareUpdateValue it -> new Update(of, it.snapshotEpoch(), it.leaderEpoch(),
                     new ShareProgress(it.startOffset(), it.deliveryCompleteCount(), it.stateBatches().stream()
@@ -66,7 +67,7 @@ public sealed interface ShareStateRecord {
                     it.progress().batches().stream()
                             .map(batch -> new ShareSnapshotValue.StateBatch(
                                     batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()))
-                            .toList());
+                            .toList(), it.progress().bitmap().toBytes());
             case Update it -> new ShareUpdateValue(it.snapshotEpoch(), it.leaderEpoch(),
                     it.change().start(), it.change().finished(),
                     it.change().batches().stream()

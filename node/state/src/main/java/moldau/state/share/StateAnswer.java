@@ -6,11 +6,20 @@ import moldau.wire.Errors;
 ///
 /// @param why words for `error`; null if it speaks for itself
 /// @param progress as it is stored, for those who read or summarize
-public record StateAnswer(short error, String why, int stateEpoch, int leaderEpoch, ShareProgress progress) {
+/// @param roomBytes for a leader that reads or writes: up to which size it may let the bitmap of its finished
+///     records grow; [#NO_BITMAPS] if the coordinator keeps none
+public record StateAnswer(
+        short error, String why, int stateEpoch, int leaderEpoch, ShareProgress progress, int roomBytes) {
+    /// The coordinator is Apache Kafka's, or that of an older version. It keeps each finished range as a batch.
+    public static final int NO_BITMAPS = 0;
     public static final StateAnswer DONE = refusal(Errors.NONE, null);
 
     public static StateAnswer refusal(short error, String why) {
-        return new StateAnswer(error, why, 0, 0, ShareProgress.NONE);
+        return new StateAnswer(error, why, 0, 0, ShareProgress.NONE, NO_BITMAPS);
+    }
+
+    public StateAnswer withRoomBytes(int room) {
+        return new StateAnswer(error, why, stateEpoch, leaderEpoch, progress, room);
     }
 
     public boolean isRefusal() {

@@ -11,7 +11,8 @@ final class ShareCoordinatorTest {
     private static final SharePartitionKey KEY = new SharePartitionKey("g", Uuid.ONE, 0);
     private static final int STATE_EPOCH = 2;
 
-    private final ShareCoordinator coordinator = new ShareCoordinator(new ShareCoordinator.Pace(4, 1_000), _ -> 1);
+    private final ShareCoordinator coordinator =
+            new ShareCoordinator(new ShareCoordinator.Pace(4, 1_000), _ -> 1, () -> 1 << 20);
     private long end;
 
     @Test

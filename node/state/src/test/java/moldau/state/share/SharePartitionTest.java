@@ -17,8 +17,9 @@ import java.util.HexFormat;
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
 final class SharePartitionTest {
     private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false, Scheduling.NONE);
+    private static final int ROOM_BYTES = 100_000;
 
-    private final SharePartition partition = new SharePartition(ShareProgress.startingAt(0));
+    private final SharePartition partition = leading(ShareProgress.startingAt(0));
 
     @Test
     void aBatchIsTakenWholeUnlessTheNumberIsALimit() {
@@ -49,10 +50,10 @@ final class SharePartitionTest {
     void aRecordThatWaitsDoesNotStopThoseFarBehindIt() {
         var rules = new DeliveryRules(30_000, 5, 100, true, false, new Scheduling(0, 0, "at", false, -1));
         for (long expected = 1; expected < 50_000; expected += 100 - expected % 100) {
-            var acquisition = new Acquisition(partition, rules, new Acquisition.Demand("m", 1, false, 500), 0);
+            var acquisition = acquisition(rules, new Acquisition.Demand("m", 1, false, 500));
             long first = acquisition.nextOffset();
-            acquisition.offer(first, first + 99, LongStream.range(first, first + 100)
-                    .mapToObj(at -> new RecordTraits(at, RecordTraits.NO_KEY, at == 0 ? 5_000 : 0, false)).toList());
+            acquisition.offer(first, first + 99,
+                    at -> new RecordTraits(at, RecordTraits.NO_KEY, at == 0 ? 5_000 : 0, false));
             assertEquals(List.of(new StateBatch(expected, first + 99, DeliveryState.ACQUIRED, 1)),
                     acquisition.acquired());
             partition.acknowledge("m",
@@ -75,7 +76,7 @@ final class SharePartitionTest {
         }
 
         assertEquals(3, stored.lag(1_001));
-        var successor = new SharePartition(stored);
+        var successor = leading(stored);
         assertEquals(List.of(0L, 500L, 700L), LongStream.rangeClosed(0, 1_000)
                 .filter(at -> !successor.stateOf(at).isFinished()).boxed().toList());
     }
@@ -85,9 +86,9 @@ final class SharePartitionTest {
         var rules = new DeliveryRules(30_000, 2, 100, true, true, Scheduling.NONE);
         var demand = new Acquisition.Demand("m", 10, false, 10);
 
-        assertTrue(new Acquisition(partition, rules, demand, 0).offerMarker(0));
+        assertTrue(acquisition(rules, demand).offerMarker(0));
         partition.releaseAll("m", rules, 0);
-        assertFalse(new Acquisition(partition, rules, demand, 0).offerMarker(0));
+        assertFalse(acquisition(rules, demand).offerMarker(0));
 
         assertEquals(1, partition.start());
         assertNull(partition.nextDeadLetters(10));
@@ -100,6 +101,9 @@ final class SharePartitionTest {
 
         assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
         partition.acknowledge("m", List.of(new Acknowledgement(0, 9, Acknowledgement.Kind.ACCEPT)), ordered, 0);
+        assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
+        partition.takeChange();
+        partition.written(ROOM_BYTES);
         assertEquals(10, partition.nextOffset(ordered));
     }
 
@@ -127,16 +131,24 @@ final class SharePartitionTest {
         assertEquals(ShareProgress.startingAt(8), ShareProgress.NONE.with(update.change()));
     }
 
+    private static SharePartition leading(ShareProgress stored) {
+        return new SharePartition(stored, ROOM_BYTES, new QueueMemory(Long.MAX_VALUE).open());
+    }
+
+    private Acquisition acquisition(DeliveryRules rules, Acquisition.Demand demand) {
+        return new Acquisition(partition, rules, demand, Long.MAX_VALUE, 0);
+    }
+
     private static ByteBuffer bytes(String hex) {
         return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
     }
 
     /// From a log without end whose batches have `batchSize` records.
     private String take(int recordsMax, boolean isExact, int batchSize) {
-        var acquisition = new Acquisition(partition, RULES, new Acquisition.Demand("m", recordsMax, isExact, 500), 0);
+        var acquisition = acquisition(RULES, new Acquisition.Demand("m", recordsMax, isExact, 500));
         for (long next = acquisition.nextOffset(); next != SharePartition.NOTHING; next = acquisition.nextOffset()) {
             long first = next - next % batchSize;
-            acquisition.offer(first, first + batchSize - 1, List.of());
+            acquisition.offer(first, first + batchSize - 1, _ -> null);
         }
         return acquisition.acquired().stream().map(it -> it.first() + "-" + it.last() + "#" + it.deliveries())
                 .collect(Collectors.joining(" "));

@@ -45,14 +45,17 @@ final class ShareSimulationTest {
                 Arguments.of("anybody may acknowledge what is locked", "SharePartition",
                         "DeliveryState.ACQUIRED && run.owner.equals(member);", "DeliveryState.ACQUIRED;"),
                 Arguments.of("a record that waits is passed over with the marker behind it", "Acquisition",
-                        "partition.skip(next, last)", "partition.skip(cursor, last)"),
+                        "passOver(next, last);", "passOver(cursor, last);"),
                 Arguments.of("a record that came back loses its place among those of its key", "SharePartition",
-                        "if (state != DeliveryState.AVAILABLE) keys.remove(run);",
-                        "keys.remove(run); run.isKeyKnown = state == DeliveryState.AVAILABLE;"),
+                        "if (state == DeliveryState.AVAILABLE) return;", ""),
+                Arguments.of("a key is free before the end of its record is written", "SharePartition",
+                        "        isWriting = true;", "backlog.keys().writing(_ -> false); backlog.written();"),
+                Arguments.of("a search for a key takes a record behind a part that it has not read", "KeyOrder",
+                        "search.from < readFrom ||", ""),
                 Arguments.of("a release has no delay", "SharePartition", "backoffMs() > 0", "backoffMs() < 0"),
                 Arguments.of("what a new leader knows nothing of counts as done", "SharePartition",
-                        "extend(each.first() - 1, DeliveryState.AVAILABLE, 0)",
-                        "extend(each.first() - 1, DeliveryState.ARCHIVED, 0)"));
+                        "backlog = new Backlog(finished, start, Long.MIN_VALUE);",
+                        "backlog = new Backlog(finished, start, Long.MIN_VALUE); skip(start, end - 1);"));
     }
 
     @Tag("long")

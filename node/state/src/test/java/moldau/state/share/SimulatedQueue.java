@@ -23,7 +23,7 @@ import moldau.state.share.Acknowledgement.Kind;
 /// - only who holds a record can say anything of it;
 /// - a record whose acceptance was confirmed is not delivered again;
 /// - where the group asks for it: none is given before its time, within its delay, expired, or while an earlier one
-///   of its key is neither accepted nor given up;
+///   of its key is not stored as accepted or given up;
 /// - in the end each record was accepted or has a dead letter, and the stored start is the log's end.
 final class SimulatedQueue {
     private static final int MEMBERS = 4;
@@ -109,9 +109,9 @@ final class SimulatedQueue {
         }
     }
 
-    private List<RecordTraits> traits(long first, long last) {
-        return LongStream.rangeClosed(first, last).mapToObj(at -> new RecordTraits(at, traits.get(at).key,
-                traits.get(at).notBeforeMs - nowMs, traits.get(at).expiresMs < nowMs)).toList();
+    private RecordTraits traits(long offset) {
+        Job job = traits.get(offset);
+        return new RecordTraits(offset, job.key, job.notBeforeMs - nowMs, job.expiresMs < nowMs);
     }
 
     private void answer(Held some, boolean isCalm) {
@@ -131,6 +131,9 @@ final class SimulatedQueue {
     /// Hosts a share partition as a broker does.
     private final class Leader {
         final int epoch;
+        /// Every fourth leader has next to no memory, and every fourth next to no room for its state.
+        final QueueMemory memory = new QueueMemory(random.nextInt(4) == 0 ? random.nextInt(2_000) : Long.MAX_VALUE);
+        final boolean isShortOfRoom = random.nextInt(4) == 0;
         final Map<Long, Lock> locks = new HashMap<>();
         final Map<Long, Long> releasedMs = new HashMap<>();
         List<Long> accepted = new ArrayList<>();
@@ -144,16 +147,20 @@ final class SimulatedQueue {
                 hasEnded = stored.isRefusal();
                 if (hasEnded) return;
                 if (stored.progress().start() >= 0) {
-                    machine = new SharePartition(stored.progress());
+                    machine = new SharePartition(stored.progress(), room(stored), memory.open());
                     return;
                 }
                 // The group begins at the latest offset.
                 ShareProgress first = ShareProgress.startingAt(end);
                 states.ask(new StateQuestion.Write(key, 2, epoch, first), written -> {
                     hasEnded = written.isRefusal();
-                    if (!hasEnded) machine = new SharePartition(first);
+                    if (!hasEnded) machine = new SharePartition(first, room(written), memory.open());
                 });
             });
+        }
+
+        private int room(StateAnswer answer) {
+            return isShortOfRoom ? 1 : answer.roomBytes();
         }
 
         boolean serves() {
@@ -174,14 +181,13 @@ final class SimulatedQueue {
 
         private void fetch(String member) {
             var demand = new Acquisition.Demand(member, 1 + random.nextInt(12), random.nextBoolean(), 6);
-            var acquisition = new Acquisition(machine, rules, demand, nowMs);
+            var acquisition = new Acquisition(machine, rules, demand, end, nowMs);
             for (var batch : batches.entrySet()) {
                 long next = acquisition.nextOffset();
                 if (next == SharePartition.NOTHING) break;
                 if (batch.getValue() < next) continue;
                 long last = batch.getValue();
-                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last,
-                        traits(batch.getKey(), last));
+                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last, SimulatedQueue.this::traits);
                 else acquisition.pass(last);
             }
             assertTrue(!demand.isExact() || acquisition.count() <= demand.recordsMax(), "more than was asked for");
@@ -203,8 +209,10 @@ final class SimulatedQueue {
             assertTrue(releasedMs.getOrDefault(at, Long.MIN_VALUE) + rules.scheduling().backoffMs() <= nowMs,
                     "within its delay: " + at);
             if (!rules.scheduling().isOrderedByKey() || job.key == RecordTraits.NO_KEY) return;
-            for (long earlier : jobs.subSet(machine.start(), at)) {
-                DeliveryState state = machine.stateOf(earlier);
+            // What counts is what a new leader would find, and not what this one believes.
+            SharePartition stored = new SharePartition(states.stored(key), 1, new QueueMemory(0).open());
+            for (long earlier : jobs.headSet(at)) {
+                DeliveryState state = stored.stateOf(earlier);
                 boolean isOpen = state == DeliveryState.AVAILABLE || state == DeliveryState.ACQUIRED;
                 assertTrue(!isOpen || traits.get(earlier).key != job.key, at + " before " + earlier + " of its key");
             }
@@ -249,6 +257,7 @@ final class SimulatedQueue {
                 }
                 isWriting = false;
                 hasEnded = written.isRefusal();
+                if (!hasEnded) machine.written(room(written));
                 if (!hasEnded) for (long each : waiting) confirmed.merge(each, epoch, Math::min);
             });
         }

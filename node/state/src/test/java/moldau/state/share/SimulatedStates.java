@@ -75,7 +75,7 @@ final class SimulatedStates {
 
     /// Replays the log from its bytes.
     void takeOver() {
-        machine = new ShareCoordinator(new ShareCoordinator.Pace(4, 3_000), _ -> 2);
+        machine = new ShareCoordinator(new ShareCoordinator.Pace(4, 3_000), _ -> 2, () -> 1 << 20);
         runtime = new Runtime<>(machine, log, 5_000);
         for (long at = start; at < log.endOffset(); at++) {
             ShareStateRecord record = log.records.get((int) at);

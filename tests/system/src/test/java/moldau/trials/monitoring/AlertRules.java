@@ -26,6 +26,8 @@ final class AlertRules {
                     "Retention will delete records that group {{ $labels.subject }} has not consumed."),
             warning("CertificateEnds", 0, warned("certificate-ends"),
                     "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."),
+            warning("QueueAtLimit", 0, warned("queue-at-limit"),
+                    "Share group {{ $labels.subject }} holds back due records. The node's log says why."),
             warning("GroupFallsBehind", 0, warned("group-falls-behind"),
                     "The consumer lag of group {{ $labels.subject }} is growing."),
             warning("GroupBehind", 10, "max by (job, consumergroup) (kafka_consumergroup_lag_seconds) > 300",

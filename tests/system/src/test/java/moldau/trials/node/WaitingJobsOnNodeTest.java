@@ -1,0 +1,138 @@
+package moldau.trials.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import moldau.base.metrics.Reading;
+import moldau.client.TopicPartition;
+import moldau.client.admin.Admin;
+import moldau.client.admin.AlterConfigOp;
+import moldau.client.admin.ConfigEntry;
+import moldau.client.admin.NewTopic;
+import moldau.client.admin.RecordsToDelete;
+import moldau.client.common.config.ConfigResource;
+import moldau.client.common.serialization.StringDeserializer;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Many waiting jobs on a real node that has one megabyte of memory for them.
+@Timeout(180)
+class WaitingJobsOnNodeTest {
+    private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
+
+    @TempDir
+    static Path home;
+    private static LoneNode node;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() {
+        node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "2", "moldau.loops", "2",
+                "moldau.share.memory.bytes", "1000000", "group.share.assignment.interval.ms", "0",
+                "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50"));
+        admin = Admin.create(Map.of("bootstrap.servers", node.address()));
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        node.close();
+    }
+
+    @Test
+    void jobsWithRandomTimesAllComeAndNoneEarly() throws Exception {
+        for (var outcome : new DelayedJobsBenchmark(node.address(), 60_000, 4, 2, 500, 1_500).run()) {
+            assertEquals(60_000, outcome.delivered());
+            assertEquals(0, outcome.early());
+        }
+    }
+
+    @Test
+    void aFullQueueIsCountedAndGoesOnWhenItsJobsAreDeleted() throws Exception {
+        create("purged", 1, "moldau.share.not.before.header=at", "moldau.share.order.by.key=true");
+        send(20_000, job -> waiting(new ProducerRecord<>("purged", 0, "key " + job, "later")));
+        try (var worker = worker("purged")) {
+            while (partitionsAtMemoryLimit() == 0) assertTrue(worker.poll(Duration.ofMillis(50)).isEmpty());
+
+            admin.deleteRecords(Map.of(new TopicPartition("purged", 0), RecordsToDelete.beforeOffset(20_000)))
+                    .all().get();
+            send(1, _ -> new ProducerRecord<>("purged", 0, "key 7", "new"));
+
+            assertEquals(List.of("new"), take(worker));
+        }
+    }
+
+    @Test
+    void aWorkerThatCommitsAfterEachPollGetsJobsOfBothPartitions() throws Exception {
+        create("turns", 2);
+        send(20_000, job -> new ProducerRecord<>("turns", job % 2, null, "of " + job % 2));
+        try (var worker = worker("turns")) {
+            var firsts = new ArrayList<String>();
+            while (firsts.stream().distinct().count() < 2) firsts.add(take(worker).getFirst());
+            firsts.clear();
+            while (firsts.size() < 6) {
+                firsts.add(take(worker).getFirst());
+                worker.commitSync();
+            }
+
+            assertEquals(3, firsts.stream().filter("of 0"::equals).count(), firsts::toString);
+        }
+    }
+
+    private static double partitionsAtMemoryLimit() {
+        return node.readings().all().entrySet().stream()
+                .filter(each -> each.getKey().name().equals("PartitionsAtLimit"))
+                .mapToDouble(each -> ((Reading.Value) each.getValue().get(List.of("limit", "memory"))).value()).sum();
+    }
+
+    /// A topic, and a group of the same name that begins at its first record.
+    private static void create(String name, int partitions, String... settings) throws Exception {
+        var changes = Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
+                .map(text -> text.split("="))
+                .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET)).toList();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes)).all().get();
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
+    }
+
+    private static ProducerRecord<String, String> waiting(ProducerRecord<String, String> job) {
+        job.headers().add("at", NEXT_CENTURY.getBytes(StandardCharsets.UTF_8));
+        return job;
+    }
+
+    private static void send(int count, IntFunction<ProducerRecord<String, String>> jobs) {
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.address()),
+                new StringSerializer(), new StringSerializer())) {
+            for (int job = 0; job < count; job++) producer.send(jobs.apply(job));
+        }
+    }
+
+    private static KafkaShareConsumer<String, String> worker(String name) {
+        var worker = new KafkaShareConsumer<>(Map.<String, Object>of("bootstrap.servers", node.address(),
+                "group.id", name, "fetch.max.wait.ms", 50, "share.acquire.mode", "record_limit", "max.poll.records", 1),
+                new StringDeserializer(), new StringDeserializer());
+        worker.subscribe(List.of(name));
+        return worker;
+    }
+
+    private static List<String> take(KafkaShareConsumer<String, String> worker) {
+        var taken = new ArrayList<String>();
+        while (taken.isEmpty()) worker.poll(Duration.ofSeconds(10)).forEach(each -> taken.add(each.value()));
+        return taken;
+    }
+}
