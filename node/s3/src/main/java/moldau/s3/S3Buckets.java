@@ -22,8 +22,6 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 /// Sets the client up so that it speaks to the bucket's endpoint and to nobody else. All that it would otherwise find
 /// out by itself, from profiles or from a cloud's metadata service, is given: region, credentials and defaults.
 public final class S3Buckets implements ObjectStore.Buckets {
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-
     @Override
     public ObjectStore open(ObjectStore.Bucket bucket) {
         Duration attempt = Duration.ofMillis(Math.min(bucket.attemptMs(), Integer.MAX_VALUE));
@@ -31,7 +29,7 @@ public final class S3Buckets implements ObjectStore.Buckets {
                 .region(Region.of(bucket.region()))
                 .credentialsProvider(StaticCredentialsProvider.create(credentials(bucket)))
                 .defaultsMode(DefaultsMode.STANDARD)
-                .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(attempt))
+                .httpClient(UrlConnectionHttpClient.create(new AbortableConnections((int) attempt.toMillis())))
                 .overrideConfiguration(it -> it.apiCallTimeout(Duration.ofMillis(bucket.callMs()))
                         .apiCallAttemptTimeout(attempt).defaultProfileFile(ProfileFile.aggregator().build()))
                 // Many stores beside Amazon's know neither its newer checksums nor bodies signed chunk by chunk.
