@@ -13,7 +13,6 @@ import moldau.base.fault.Malformed;
 import moldau.wire.JsonText;
 import moldau.wire.Uuid;
 import moldau.wire.record.RemoteLogSegmentMetadataRecord.LeaderEpoch;
-import moldau.wire.sasl.JsonValue;
 
 /// The object `.rsm-manifest`: where a segment's chunks and indexes lie in its other two objects, as JSON of Aiven's
 /// version 1.
@@ -150,22 +149,22 @@ record SegmentManifest(
     /// @throws Malformed if it is no manifest of version 1
     static SegmentManifest of(ByteBuffer bytes) {
         try {
-            return of(new Fields(JsonValue.object(StandardCharsets.UTF_8.decode(bytes).toString())));
+            return of(ManifestFields.parse(StandardCharsets.UTF_8.decode(bytes).toString()));
         } catch (IllegalArgumentException | ArithmeticException | java.nio.BufferUnderflowException
                 | ZstdException e) {
             throw new Malformed("a damaged manifest: " + e);
         }
     }
 
-    private static SegmentManifest of(Fields json) {
+    private static SegmentManifest of(ManifestFields json) {
         if (!json.text("version").equals("1")) throw new Malformed("a manifest of version " + json.text("version"));
-        Fields chunks = json.object("chunkIndex");
+        ManifestFields chunks = json.object("chunkIndex");
         int chunkBytes = chunks.size("originalChunkSize");
         int logBytes = chunks.size("originalFileSize");
         var indexes = new EnumMap<Index, Place>(Index.class);
         for (Index each : Index.values()) {
             if (each == Index.ABORTS && !json.object("segmentIndexes").has(each.field)) continue;
-            Fields place = json.object("segmentIndexes").object(each.field);
+            ManifestFields place = json.object("segmentIndexes").object(each.field);
             indexes.put(each, new Place(place.size("position"), place.size("size")));
         }
         ChunkSeal.Wrapped sealing = !json.has("encryption") ? null : new ChunkSeal.Wrapped(
@@ -173,10 +172,10 @@ record SegmentManifest(
         RemoteSegment segment = !json.has("remoteLogSegmentMetadata") ? null
                 : segment(json.object("remoteLogSegmentMetadata"), logBytes, indexes.containsKey(Index.ABORTS));
         return new SegmentManifest(chunkBytes, logBytes, sizes(chunks, Math.max(1, Math.ceilDiv(logBytes, chunkBytes))),
-                indexes, json.field("compression", Boolean.class), sealing, segment);
+                indexes, json.flag("compression"), sealing, segment);
     }
 
-    private static int[] sizes(Fields chunks, int count) {
+    private static int[] sizes(ManifestFields chunks, int count) {
         if (count > CHUNKS_MAX) throw new Malformed("a manifest of " + count + " chunks");
         int[] sizes = new int[count];
         if (chunks.text("type").equals("fixed")) {
@@ -197,47 +196,17 @@ record SegmentManifest(
         return sizes;
     }
 
-    private static RemoteSegment segment(Fields json, int bytes, boolean hasAborts) {
-        Fields id = json.object("remoteLogSegmentId");
-        Fields partition = id.object("topicIdPartition").object("topicPartition");
+    private static RemoteSegment segment(ManifestFields json, int bytes, boolean hasAborts) {
+        ManifestFields id = json.object("remoteLogSegmentId");
+        ManifestFields partition = id.object("topicIdPartition").object("topicPartition");
         var of = new TieredId(partition.text("topic"), Uuid.parse(id.object("topicIdPartition").text("topicId")),
                 partition.size("partition"));
-        Fields starts = json.object("segmentLeaderEpochs");
+        ManifestFields starts = json.object("segmentLeaderEpochs");
         var epochs = new ArrayList<LeaderEpoch>();
-        for (Object each : starts.all.keySet()) {
-            epochs.add(new LeaderEpoch(Integer.parseInt((String) each), starts.number((String) each)));
-        }
+        for (String each : starts.names()) epochs.add(new LeaderEpoch(Integer.parseInt(each), starts.number(each)));
         return new RemoteSegment(of, Uuid.parse(id.text("id")), json.number("startOffset"),
                 json.number("endOffset") + 1, bytes, json.number("maxTimestampMs"), json.number("eventTimestampMs"),
                 (int) json.number("brokerId"), RemoteSegment.sorted(epochs), hasAborts, SegmentNotes.NONE,
                 RemoteSegment.State.COPYING);
-    }
-
-    private record Fields(Map<?, ?> all) {
-        boolean has(String name) {
-            return all.get(name) != null;
-        }
-
-        <T> T field(String name, Class<T> type) {
-            if (!type.isInstance(all.get(name))) throw new Malformed("a manifest without a proper " + name);
-            return type.cast(all.get(name));
-        }
-
-        Fields object(String name) {
-            return new Fields(field(name, Map.class));
-        }
-
-        String text(String name) {
-            return field(name, String.class);
-        }
-
-        long number(String name) {
-            return field(name, Double.class).longValue();
-        }
-
-        int size(String name) {
-            if (number(name) < 0) throw new Malformed("a manifest with a negative " + name);
-            return Math.toIntExact(number(name));
-        }
     }
 }
