@@ -62,6 +62,7 @@ import moldau.broker.storage.DataDirectory;
 import moldau.broker.storage.LogMoves;
 import moldau.broker.storage.LogOpener;
 import moldau.broker.tier.BrokerTier;
+import moldau.broker.tier.MissingStore;
 import moldau.broker.tier.ShardTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
@@ -88,6 +89,9 @@ final class BrokerLoop {
 
     /// Null without a remote tier.
     private final ShardTier tier;
+
+    /// Null with a remote tier.
+    private final MissingStore missingStore;
     private ClientConnections connections;
 
     /// What all loops of a broker have in common.
@@ -136,6 +140,8 @@ final class BrokerLoop {
         shard.scrubbing(scrubbing);
         components.add(scrubbing);
         this.tier = common.tier() == null ? null : tier(common, configs, fetchers);
+        this.missingStore = tier == null ? new MissingStore(shard) : null;
+        if (missingStore != null) components.add(missingStore);
     }
 
     private ShardTier tier(Common common, Configs configs, Fetchers fetchers) {
@@ -146,6 +152,11 @@ final class BrokerLoop {
         fetchers.beginsAtTierEnd(() -> configs.layers(shard.image()).effective()
                 .get(TieringSettings.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE));
         return tier;
+    }
+
+    /// As [MissingStore#unreadable]. On the loop.
+    List<String> partitionsWithoutStore() {
+        return missingStore == null ? List.of() : missingStore.unreadable();
     }
 
     /// On the loop; what it gives tells them on any thread.

@@ -110,9 +110,19 @@ record BrokerVitals(
         for (LogDir each : dirs.all()) {
             if (dirs.isOffline(each)) found.add("log directory " + each.path() + " failed: its partitions are offline");
         }
-        var turns = new ArrayList<Asked<Boolean>>();
-        for (BrokerLoop each : loops) turns.add(ask(each, () -> true));
-        for (Asked<Boolean> each : turns) if (each.await() == null) found.add(each.whom() + " is not responding");
+        var turns = new ArrayList<Asked<List<String>>>();
+        for (BrokerLoop each : loops) turns.add(ask(each, each::partitionsWithoutStore));
+        var withoutStore = new ArrayList<String>();
+        for (Asked<List<String>> each : turns) {
+            List<String> partitions = each.await();
+            if (partitions == null) found.add(each.whom() + " is not responding");
+            else withoutStore.addAll(partitions);
+        }
+        if (!withoutStore.isEmpty()) {
+            found.add("this broker has no object store, but the older records of " + withoutStore.getFirst()
+                    + (withoutStore.size() > 1 ? " and " + (withoutStore.size() - 1) + " more" : "")
+                    + " are only in remote storage");
+        }
         return found;
     }
 

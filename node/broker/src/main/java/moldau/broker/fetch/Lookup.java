@@ -111,8 +111,9 @@ final class Lookup {
     }
 
     private static void readRemote(Partition partition, Asked asked, int bytes, boolean first, boolean committedOnly) {
-        // The broker was started without the tier that has these records.
-        if (partition.tier() == Tier.NONE) asked.error = Errors.KAFKA_STORAGE_ERROR;
+        // The broker was started without the tier that has these records. Clients report this error, and retry a
+        // storage error without a word.
+        if (partition.tier() == Tier.NONE) asked.error = Errors.UNKNOWN_SERVER_ERROR;
         RemoteRun run = partition.tier().read(asked.fetchOffset, bytes, first, committedOnly);
         if (run == null) return;
         asked.remoteRecords = run.batches();

@@ -38,7 +38,6 @@ public final class BrokerTier {
 
     final int nodeId;
     final Random random;
-    final long startedWallMs;
     final SegmentObjects objects;
     final TierReader reader;
     final Work copiers;
@@ -70,7 +69,6 @@ public final class BrokerTier {
     private BrokerTier(World world, NodeSettings node, SegmentObjects.Form form, ObjectStore store) {
         this.nodeId = node.nodeId();
         this.random = world.random();
-        this.startedWallMs = world.clock().wallMs();
         this.store = store;
         this.settings = node.settings();
         long cacheBytes = settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES);

@@ -1,59 +1,100 @@
 package moldau.broker.tier;
 
-import java.util.Collection;
 import java.util.LinkedHashSet;
-import moldau.log.tier.RemoteSegment;
+import java.util.Set;
+import moldau.broker.controller.ControllerChannel;
 import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TierExpiry;
 import moldau.log.tier.TieredId;
+import moldau.state.cluster.BrokerImage;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.AllocateProducerIdsRequest;
+import moldau.wire.message.AllocateProducerIdsResponse;
 
 /// Takes the segments of deleted topics out of the tier. That falls to the broker that leads their part of the catalog,
 /// since it is there for as long as anything is left, whichever replicas were away when the topic went.
 ///
-/// That a topic is not in the image proves nothing: it may be newer. It is deleted if this broker saw it go, or if its
-/// segments are older than this process, whose image has all topics of that time.
+/// That a topic is not in the image proves nothing: it may be newer. A topic is deleted if this broker saw it go, or if
+/// it is missing from an image that is newer than its segments. To know that without a clock, the broker has the
+/// controller write a record after it has seen the segments, and waits until that record is in the image. It asks for a
+/// block of producer ids, because every controller grants one and an unused block does no harm.
 final class DeletedTopics {
     private static final int REMEMBERED_MAX = 10_000;
 
-    /// By so much the clocks of brokers may differ.
-    private static final long SKEW_MS = 3_600_000;
-
     private final ShardTier all;
-    private final LinkedHashSet<Uuid> seen = new LinkedHashSet<>();
+    private final ControllerChannel controller;
+    private final LinkedHashSet<Uuid> deleted = new LinkedHashSet<>();
+
+    /// Topics that have segments and are not in the image, while the broker finds out whether they are deleted.
+    private final Set<Uuid> doubted = new LinkedHashSet<>();
+
+    /// An image whose next producer id is above this one is newer than the segments of the doubted topics.
+    private long barrierId = Long.MAX_VALUE;
     private boolean isBusy;
     private long nextMs = Long.MIN_VALUE;
     private int failures;
 
-    DeletedTopics(ShardTier all) {
+    DeletedTopics(ShardTier all, ControllerChannel controller) {
         this.all = all;
+        this.controller = controller;
     }
 
     void went(Uuid topicId) {
-        seen.add(topicId);
-        if (seen.size() > REMEMBERED_MAX) seen.removeFirst();
+        deleted.add(topicId);
+        if (deleted.size() > REMEMBERED_MAX) deleted.removeFirst();
         nextMs = Long.MIN_VALUE;
     }
 
     void tick() {
+        if (!all.assigned.isRegistered()) return;
+        if (all.shard.image().nextProducerId() > barrierId) endDoubts();
         long nowMs = all.shard.clock().nowMs();
-        if (isBusy || nowMs < nextMs || !all.assigned.isRegistered()) return;
+        if (isBusy || nowMs < nextMs) return;
         nextMs = nowMs + all.tier.intervalMs();
+        var unknown = new LinkedHashSet<Uuid>();
         for (TierCatalog catalog : all.topic.led()) {
             for (TieredId each : catalog.partitions()) {
                 // After partitions were added to the catalog's topic, what is said of it would go to another one, and
                 // would be said again for ever.
-                if (!isDeleted(each, catalog.segments(each)) || all.topic.catalog(each) != catalog) continue;
-                isBusy = true;
-                all.steps.delete(catalog.segments(each).stream().limit(TierExpiry.SEGMENTS_MAX).toList(), this::ended);
-                return;
+                if (exists(each.topicId()) || all.topic.catalog(each) != catalog) continue;
+                if (deleted.contains(each.topicId())) {
+                    delete(catalog, each);
+                    return;
+                }
+                unknown.add(each.topicId());
             }
         }
+        if (!unknown.isEmpty() && doubted.isEmpty()) doubt(unknown);
     }
 
-    private boolean isDeleted(TieredId of, Collection<RemoteSegment> segments) {
-        return all.shard.image().topic(of.topicId()) == null && (seen.contains(of.topicId()) || segments.stream()
-                .anyMatch(each -> !each.notes().isAdopted() && each.begunMs() < all.tier.startedWallMs - SKEW_MS));
+    private boolean exists(Uuid topicId) {
+        return all.shard.image().topic(topicId) != null;
+    }
+
+    private void doubt(Set<Uuid> topics) {
+        BrokerImage self = all.shard.image().broker(all.tier.nodeId);
+        if (self == null) return;
+        doubted.addAll(topics);
+        var request = AllocateProducerIdsRequest.DEFAULT.withBrokerId(self.id()).withBrokerEpoch(self.epoch());
+        controller.ask(request, 0, all.shard.loop(), response -> {
+            if (response instanceof AllocateProducerIdsResponse it && it.errorCode() == Errors.NONE) {
+                barrierId = it.producerIdStart();
+            } else {
+                doubted.clear();
+            }
+        });
+    }
+
+    private void endDoubts() {
+        for (Uuid each : doubted) if (!exists(each)) went(each);
+        doubted.clear();
+        barrierId = Long.MAX_VALUE;
+    }
+
+    private void delete(TierCatalog catalog, TieredId of) {
+        isBusy = true;
+        all.steps.delete(catalog.segments(of).stream().limit(TierExpiry.SEGMENTS_MAX).toList(), this::ended);
     }
 
     private void ended(boolean isWell) {

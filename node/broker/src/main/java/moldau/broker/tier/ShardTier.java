@@ -44,7 +44,7 @@ public final class ShardTier implements Component {
     boolean isCompacting;
 
     private final Configs configs;
-    private final DeletedTopics deleted = new DeletedTopics(this);
+    private final DeletedTopics deleted;
     private final Map<Partition, TieredPartition> partitions = new LinkedHashMap<>();
     private boolean isStopped;
 
@@ -60,6 +60,7 @@ public final class ShardTier implements Component {
                 new CatalogTopic.Ways(brokers.apply("tier-reader"), brokers.apply("tier-writer"), controller),
                 of -> shards.of(of.topicId(), of.partition()) == shard);
         this.steps = new TierSteps(shard, tier, topic, meters);
+        this.deleted = new DeletedTopics(this, controller);
         this.runs = new RunCache(this);
         this.troubles = new Seldom(shard.clock());
     }

@@ -267,6 +267,50 @@ class TieredTopicsTest {
         }
     }
 
+    @Test
+    void aTopicWhoseDeletionARestartInterruptsLeavesTheTier() throws Exception {
+        Path own = Files.createDirectory(dir.resolve("interrupted-store"));
+        var settings = new HashMap<>(Map.of("rsm.config.storage.root", own.toString()));
+        try (var old = node("old", settings); var its = new TierClients(old.address())) {
+            its.create("restored");
+            its.write("restored", 0, 4 * SEGMENT);
+            its.awaitLocalStart("restored", 2 * SEGMENT);
+        }
+        settings.put("moldau.remote.restore", own.toFile().list()[0]);
+        Path away = dir.resolve("interrupted-away");
+        try (var heir = node("heir", settings); var its = new TierClients(heir.address())) {
+            its.create("restored");
+            its.create("young");
+            its.write("young", 0, 4 * SEGMENT);
+            its.awaitLocalStart("young", 2 * SEGMENT);
+            Files.move(own, away);
+            its.admin.deleteTopics(List.of("restored", "young")).all().get();
+        }
+        Files.move(away, own);
+        try (var _ = node("heir", settings)) {
+            await("the store to be empty", () -> own.toFile().list().length == 0);
+        }
+    }
+
+    @Test
+    void aNodeWithoutTheStoreOfItsRecordsIsNotHealthy() throws Exception {
+        try (var with = node("storeless", Map.of()); var its = new TierClients(with.address())) {
+            its.create("far");
+            its.write("far", 0, 4 * SEGMENT);
+            its.awaitLocalStart("far", 2 * SEGMENT);
+            assertEquals(List.of(), with.ailments());
+        }
+        try (var without = node("storeless", Map.of("rsm.config.storage.backend.class", "other.GcsStorage"));
+                var its = new TierClients(without.address())) {
+            await("the log to be open", () -> its.offset("far", OffsetSpec.earliest()) == 0);
+            assertTrue(without.ailments().toString().contains("far-0"), without.ailments().toString());
+            long local = its.offset("far", OffsetSpec.earliestLocal());
+            its.admin.deleteRecords(Map.of(new TopicPartition("far", 0), RecordsToDelete.beforeOffset(local))).all()
+                    .get();
+            assertEquals(List.of(), without.ailments());
+        }
+    }
+
     /// At one byte a second the first segment is a debt of hours.
     @Test
     void theRateOfCopiesHoldsForAllPartitionsTogether() throws Exception {

@@ -2,6 +2,7 @@ package moldau.trials.tools;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import moldau.base.metrics.Readings;
 import moldau.base.os.OsWorld;
@@ -32,6 +33,11 @@ public final class LoneNode implements AutoCloseable {
     /// What it counts, as of now.
     public Readings readings() {
         return node.vitals().readings();
+    }
+
+    /// What `/health` would report.
+    public List<String> ailments() {
+        return node.vitals().ailments();
     }
 
     /// Where its controller listens.
