@@ -58,7 +58,7 @@ final class Commands {
             "txn ls describe abort",
             "acl ls grant revoke explain",
             "quota ls set rm explain",
-            "cluster up status kill stop start down",
+            "cluster up status extensions kill stop start down",
             "quorum status join leave",
             "broker ls drain",
             "balance",
@@ -106,6 +106,7 @@ final class Commands {
 
             moldau cluster up         -n nodes, on this machine, in ./moldau-cluster
             moldau cluster status     of any cluster; --watch
+            moldau cluster extensions what the cluster uses that Apache Kafka lacks
             moldau cluster kill|stop|start N, down
             moldau quorum status      who votes; join -c server.properties, leave N
             moldau broker ls          who holds what; drain N

@@ -17,9 +17,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau cluster up|status|kill|stop|start|down`.
+/// `moldau cluster up|status|extensions|kill|stop|start|down`.
 public final class ClusterCommand {
-    private static final List<String> VERBS = List.of("up", "status", "kill", "stop", "start", "down");
+    private static final List<String> VERBS = List.of("up", "status", "extensions", "kill", "stop", "start", "down");
     private static final int NODES_MAX = 9;
     private static final int PORT_MAX = 65_000;
     private static final int PORTS_TRIED = 100;
@@ -32,6 +32,7 @@ public final class ClusterCommand {
         return switch (verb) {
             case "up" -> up(terminal, rest);
             case "status" -> ClusterStatus.run(terminal, rest);
+            case "extensions" -> ClusterExtensions.run(terminal, rest);
             case "kill" -> kill(terminal, rest);
             case "stop" -> stop(terminal, rest);
             case "start" -> start(terminal, rest);

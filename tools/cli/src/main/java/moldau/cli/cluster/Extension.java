@@ -1,0 +1,83 @@
+package moldau.cli.cluster;
+
+import java.util.Locale;
+
+/// Something that Moldau has and Apache Kafka 4.4 lacks, and what becomes of it on a node that runs Apache Kafka. The
+/// most serious come first.
+enum Extension {
+    COMPACTED_REMOTE_STORAGE("Compacted topics in remote storage", """
+            Apache Kafka cannot read the remote part of a compacted topic. While it leads a partition, consumers
+            get only the records on its disk, and consumer groups and share groups that are behind skip the rest.
+            It removes tombstones from its disk after delete.retention.ms, so a deleted key can come back later.
+            The remote segments are kept, and can be read again when Moldau leads.
+            Before you switch, copy the records into a topic without remote storage."""),
+    REMOTE_STORAGE("Remote storage without a plug-in", """
+            Apache Kafka needs Aiven's tiered storage plug-in, with the same rsm.config.* settings. Without the
+            plug-in it serves only the records on its disk, and groups that are behind skip the rest. The remote
+            segments are kept. Records that you delete in that time can come back: repeat the request on Moldau."""),
+    FSYNC("Flush to disk before the acknowledgement", """
+            Apache Kafka acknowledges a record before it is on disk, so a power failure of all replicas can lose it.
+            The topic setting flush.messages=1 comes closest."""),
+    DELAYED_DELIVERY("Delayed delivery in share groups", """
+            Apache Kafka delivers a record at once, even if its header names a later time."""),
+    RETRY_BACKOFF("Backoff between deliveries in share groups", """
+            Apache Kafka delivers a released record again at once, so the record reaches its delivery limit sooner."""),
+    ORDER_BY_KEY("Order by key in share groups", """
+            Apache Kafka delivers the records of one key in any order, and to several consumers at once."""),
+    TIME_TO_LIVE("Time to live in share groups", """
+            Apache Kafka delivers a record however old it is."""),
+    REQUIRED_SCHEMAS("Required schemas", """
+            Apache Kafka accepts records without a schema, and they stay in the topic."""),
+    SCHEMA_REGISTRY("Schema registry", """
+            Apache Kafka has no schema registry, so serializers need a Moldau node or another registry. The schemas
+            stay in their topic."""),
+    HTTP("Web console, Prometheus metrics, health checks and warnings", """
+            Apache Kafka serves none of them. Probes and scrapers need another target, such as a JMX exporter."""),
+    PLUG_INS("Directory of plug-ins", """
+            Apache Kafka loads plug-ins only from its class path, and does not start if one is missing there."""),
+    OTHER_SETTINGS("Other settings of Moldau", """
+            Apache Kafka ignores them.""");
+
+    final String title;
+    final String consequence;
+
+    Extension(String title, String consequence) {
+        this.title = title;
+        this.consequence = consequence;
+    }
+
+    /// The name in JSON, such as `order-by-key`.
+    String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// Whether no setup of Apache Kafka can serve all records.
+    boolean blocksSwitch() {
+        return this == COMPACTED_REMOTE_STORAGE;
+    }
+
+    /// @param key of a `moldau.*` setting that somebody has set
+    /// @param value null if it is a secret
+    /// @return null if this value asks for nothing that Apache Kafka lacks
+    static Extension ofSetting(String key, String value) {
+        return switch (key) {
+            case "moldau.durability" -> FSYNC.unless(value, "replicated");
+            case "moldau.schema.required" -> REQUIRED_SCHEMAS.unless(value, "");
+            case "moldau.share.not.before.header" -> DELAYED_DELIVERY.unless(value, "");
+            case "moldau.share.retry.backoff.ms" -> RETRY_BACKOFF.unless(value, "0");
+            case "moldau.share.order.by.key" -> ORDER_BY_KEY.unless(value, "false");
+            case "moldau.share.ttl.ms" -> TIME_TO_LIVE.unless(value, "-1");
+            case "moldau.plugins" -> PLUG_INS.unless(value, "");
+            case "moldau.registry.listeners" -> SCHEMA_REGISTRY.unless(value, "");
+            case "moldau.http.listeners", "moldau.metrics.listeners", "moldau.warnings.url", "moldau.warnings.topic" ->
+                    HTTP.unless(value, "");
+            // These only allow or limit what other settings ask for.
+            case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
+            default -> OTHER_SETTINGS;
+        };
+    }
+
+    private Extension unless(String value, String off) {
+        return off.equalsIgnoreCase(value) ? null : this;
+    }
+}

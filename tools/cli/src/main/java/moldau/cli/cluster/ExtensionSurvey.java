@@ -1,0 +1,121 @@
+package moldau.cli.cluster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.wire.Errors;
+import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.message.DescribeConfigsRequest;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.ListConfigResourcesRequest;
+import moldau.wire.message.ListConfigResourcesResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// Finds the [Extension]s that the brokers, topics and groups of a cluster use. An Apache broker does not show
+/// `moldau.*` settings, so topics and groups are described by a Moldau broker.
+final class ExtensionSurvey {
+    private static final String OWN = "moldau.";
+    private static final String HTTP_LISTENERS = "moldau.http.listeners";
+    private static final byte DEFAULT_SOURCE = 5;
+    private static final int RESOURCES_PER_REQUEST = 200;
+
+    /// @param type `broker`, `topic` or `group`
+    /// @param setting such as `moldau.durability=fsync`; empty if no setting asks for it
+    record Use(Extension extension, String type, String name, String setting) {}
+
+    private final Admin admin;
+    private final List<Use> uses = new ArrayList<>();
+
+    private ExtensionSurvey(Admin admin) {
+        this.admin = admin;
+    }
+
+    /// @return ordered by extension
+    /// @throws Refused if some settings may not be read, because a list without them would promise too much
+    static List<Use> of(Admin admin) {
+        var survey = new ExtensionSurvey(admin);
+        int broker = survey.brokers();
+        survey.describe(broker, Admin.TOPIC, "topic").forEach(survey::topic);
+        survey.describe(broker, Admin.GROUP, "group").forEach((name, all) -> survey.settings("group", name, all));
+        survey.uses.sort(Comparator.comparing(Use::extension));
+        return survey.uses;
+    }
+
+    /// @return a broker that runs Moldau
+    private int brokers() {
+        int moldau = -1;
+        for (int id : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted().toList()) {
+            String name = Integer.toString(id);
+            // Moldau always has a value for this setting, and Apache Kafka shows none for a setting it does not know.
+            List<DescribeConfigsResponse.Config> http = admin.configs(Admin.BROKER, name, List.of(HTTP_LISTENERS));
+            if (http.isEmpty() || http.getFirst().value() == null) continue;
+            moldau = id;
+            if (http.getFirst().configSource() == DEFAULT_SOURCE) uses.add(new Use(Extension.HTTP, "broker", name, ""));
+            settings("broker", name, admin.configs(Admin.BROKER, name, null));
+        }
+        if (moldau >= 0) return moldau;
+        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
+                "no broker of this cluster runs Moldau, and Apache Kafka does not show moldau.* settings");
+    }
+
+    private void topic(String name, List<DescribeConfigsResponse.Config> all) {
+        if (name.equals(ConditionalBatch.TOPIC)) uses.add(new Use(Extension.SCHEMA_REGISTRY, "topic", name, ""));
+        if (value(all, "remote.storage.enable").equalsIgnoreCase("true")) {
+            boolean isCompacted = value(all, "cleanup.policy").contains("compact");
+            uses.add(new Use(isCompacted ? Extension.COMPACTED_REMOTE_STORAGE : Extension.REMOTE_STORAGE, "topic", name,
+                    isCompacted ? "moldau.remote.compact=true" : "remote.storage.enable=true"));
+        }
+        settings("topic", name, all);
+    }
+
+    private static String value(List<DescribeConfigsResponse.Config> all, String key) {
+        return all.stream().filter(each -> each.name().equals(key) && each.value() != null)
+                .map(DescribeConfigsResponse.Config::value).findFirst().orElse("");
+    }
+
+    private void settings(String type, String name, List<DescribeConfigsResponse.Config> all) {
+        for (DescribeConfigsResponse.Config each : all) {
+            if (!each.name().startsWith(OWN) || each.configSource() == DEFAULT_SOURCE) continue;
+            Extension extension = Extension.ofSetting(each.name(), each.value());
+            String setting = each.value() == null ? each.name() : each.name() + "=" + each.value();
+            if (extension != null) uses.add(new Use(extension, type, name, setting));
+        }
+    }
+
+    /// The settings of all resources of a type, by name.
+    private Map<String, List<DescribeConfigsResponse.Config>> describe(int broker, byte type, String word) {
+        var listed = (ListConfigResourcesResponse)
+                ask(broker, ListConfigResourcesRequest.DEFAULT.withResourceTypes(List.of(type)));
+        Refused.check(listed.errorCode(), "the list of " + word + "s", null);
+        List<DescribeConfigsRequest.Resource> all = listed.configResources().stream()
+                .map(each -> new DescribeConfigsRequest.Resource(type, each.resourceName(), null)).toList();
+        var found = new TreeMap<String, List<DescribeConfigsResponse.Config>>();
+        for (int from = 0; from < all.size(); from += RESOURCES_PER_REQUEST) {
+            var request = DescribeConfigsRequest.DEFAULT
+                    .withResources(all.subList(from, Math.min(all.size(), from + RESOURCES_PER_REQUEST)));
+            for (var each : ((DescribeConfigsResponse) ask(broker, request)).results()) {
+                // The topic was deleted after it was listed.
+                if (each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
+                Refused.check(each.errorCode(), word + " " + each.resourceName(), each.errorMessage());
+                found.put(each.resourceName(), each.configs().stream().filter(ExtensionSurvey::matters).toList());
+            }
+        }
+        return found;
+    }
+
+    private static boolean matters(DescribeConfigsResponse.Config config) {
+        return config.name().startsWith(OWN)
+                || List.of("remote.storage.enable", "cleanup.policy").contains(config.name());
+    }
+
+    private Response ask(int broker, Request request) {
+        return admin.links().await(admin.links().ask(admin.links().broker(broker), request));
+    }
+}
