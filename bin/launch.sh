@@ -2,6 +2,8 @@
 # in a clone, and becomes the Java process. Needs MOLDAU_HOME. Forks as little as it can: a command
 # should answer before anybody notices it was started.
 
+. "${BASH_SOURCE[0]%/*}/memory.sh"
+
 say() { printf '%s\n' "$*" >&2; }
 
 # The feature number of the JDK in $1, from its `release` file: no process is started for it.
@@ -144,10 +146,10 @@ run() {
   fi
   find_jdk
   find_lib
-  # shellcheck disable=SC2086
-  exec "$JDK/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -XX:+UseCompactObjectHeaders -XX:MaxInlineLevel=4 ${KAFKA_HEAP_OPTS:--Xmx256m} -XX:+UseSerialGC ${KAFKA_OPTS:-} \
-    -cp "$LIB/*" "$@"
+  local args=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+    -XX:+UseCompactObjectHeaders -XX:MaxInlineLevel=4)
+  jvm_options
+  exec "$JDK/bin/java" "${args[@]}" -cp "$LIB/*" "$@"
 }
 
 # MBeans for others, as Kafka's scripts offer them: JMX_PORT, and KAFKA_JMX_OPTS for how. Without the latter only
@@ -168,15 +170,17 @@ launch() {
   find_lib
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
-  . "$MOLDAU_HOME/bin/memory.sh"
+  [ "${MOLDAU_ROLE:-}" = server ] || args+=(-XX:TieredStopAtLevel=1)
+  jvm_options
   find_cache
   find_letters
-  [ -e "$CACHE" ] && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off)
+  # The JVM refuses the cache beside the options of class data sharing.
+  [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOT|ArchiveClasses|DumpLoaded) ]] \
+    && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off)
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o
   [ -t 2 ] && tty=${tty}e
   [ "${MOLDAU_ROLE:-}" = server ] && find_jmx
-  # shellcheck disable=SC2086
-  exec "$JDK/bin/java" "${args[@]}" ${KAFKA_OPTS:-} -Dmoldau.tty="$tty" -Dmoldau.began="${EPOCHREALTIME:-}" \
+  exec "$JDK/bin/java" "${args[@]}" -Dmoldau.tty="$tty" -Dmoldau.began="${EPOCHREALTIME:-}" \
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main "$@"
 }

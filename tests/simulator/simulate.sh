@@ -28,7 +28,8 @@ simulate() {
   # What the classes cost counts in a large cluster, so they check no more there than in a real node.
   local checks=all
   [ "${1:-}" != scale ] || checks=cheap
-  # shellcheck disable=SC2086
-  exec "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=$checks ${KAFKA_HEAP_OPTS:--Xmx2g} -XX:+UseSerialGC -cp "$TRIALS" \
-    moldau.trials.command.Simulate "$@"
+  # shellcheck disable=SC2206
+  local args=($JAVA_FLAGS "-Dmoldau.checks=$checks")
+  jvm_options 2g
+  exec "$JDK/bin/java" "${args[@]}" -cp "$TRIALS" moldau.trials.command.Simulate "$@"
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Buffers {
     /// Smaller buffers cost more to account for than they hold.
     public static final int BYTES_MIN = 4096;
+    private static final int SMALL_BYTES_MAX = 64 << 10;
     private static final int STEPS = 4 * (31 - 12);
 
     private final Loop owner;
@@ -50,16 +51,38 @@ public final class Buffers {
     /// @param bytes `0 < bytes <= 2^30`
     /// @return null if the budget is used up: stop reading, or answer with a throttle
     public Lease acquire(int bytes) {
+        return acquire(bytes, budget.bytesMax);
+    }
+
+    /// As [#acquire(int)], for a frame whose holder will ask for more before it gives anything back. Such buffers
+    /// get a quarter of the budget: if they could fill it, all holders would wait for each other for ever.
+    public Lease acquirePart(int bytes) {
+        return acquire(bytes, budget.bytesMax / 4);
+    }
+
+    /// As [#acquire(int)], for a whole frame. Large frames leave an eighth of the budget to small ones, so that
+    /// heartbeats and commits pass while producers wait.
+    public Lease acquireWhole(int bytes) {
+        return acquire(bytes, bytes <= SMALL_BYTES_MAX ? budget.bytesMax : budget.bytesMax / 8 * 7);
+    }
+
+    private Lease acquire(int bytes, long usedMax) {
         assert bytes > 0 && bytes <= 1 << 30 : bytes;
         assert owner.isCurrent() : "buffers belong to " + owner;
         takeBack();
         int step = step(bytes);
         int size = size(step);
-        if (!budget.take(size)) return null;
+        if (!budget.take(size, usedMax)) return null;
         ArrayDeque<Lease> list = free[step];
         Lease lease = list == null ? null : list.pollLast();
         if (lease == null) {
-            lease = new Lease(this, step, ByteBuffer.allocateDirect(size));
+            try {
+                lease = new Lease(this, step, ByteBuffer.allocateDirect(size));
+            } catch (OutOfMemoryError _) {
+                // Plug-ins and the JDK use direct memory too. The caller waits, as it does for the budget.
+                budget.give(size);
+                return null;
+            }
         } else {
             keptBytes -= size;
         }
@@ -123,18 +146,6 @@ public final class Buffers {
             return bytes;
         }
 
-        /// A larger buffer with the bytes before the position of this one, which is released.
-        /// Called on the loop.
-        ///
-        /// @return null if the budget is used up; this one is then still on loan
-        public Lease grow(int bytesWanted) {
-            Lease larger = home.acquire(bytesWanted);
-            if (larger == null) return null;
-            larger.bytes.put(bytes().flip());
-            release();
-            return larger;
-        }
-
         /// Callable from any thread.
         public void release() {
             assert out : "released twice";
@@ -161,10 +172,25 @@ public final class Buffers {
             this.bytesMax = bytesMax;
         }
 
-        boolean take(long bytes) {
+        /// The largest frame for which [Buffers#acquireWhole] succeeds once the other whole frames are given back:
+        /// 7/8 of the budget, less 1/4 for parts, less the rounding of sizes.
+        static int frameBytesMax(long bytesMax) {
+            return (int) Math.min(bytesMax / 2, 1 << 30);
+        }
+
+        public int frameBytesMax() {
+            return frameBytesMax(bytesMax);
+        }
+
+        /// Whether so much is on loan that [Buffers#acquirePart] would refuse `bytes`.
+        public boolean isTight(int bytes) {
+            return used.get() + bytes > bytesMax / 4;
+        }
+
+        boolean take(long bytes, long usedMax) {
             long now = used.addAndGet(bytes);
             // The first buffer is always granted, so that one frame of any allowed size can pass.
-            if (now <= bytesMax || now == bytes) return true;
+            if (now <= usedMax || now == bytes) return true;
             used.addAndGet(-bytes);
             return false;
         }

@@ -29,6 +29,11 @@ public interface Loop {
     /// The pool of buffers of this loop; acquired from on this loop only.
     Buffers buffers();
 
+    /// Buffers for what other nodes answer. Their budget is apart, so that clients cannot hold up replication.
+    default Buffers replicationBuffers() {
+        return buffers();
+    }
+
     /// Stable number of this loop in its node, from 0.
     int index();
 

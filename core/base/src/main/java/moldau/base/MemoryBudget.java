@@ -4,7 +4,7 @@ package moldau.base;
 /// it has.
 ///
 /// ```
-///   direct memory   1/2 connections   3/16 replication   1/16 free buffers   1/4 for files, and the JDK's own
+///   direct memory   1/2 connections   3/16 replication   1/8 free buffers   3/16 for files, and the JDK's own
 ///   heap            1/4 remote storage   1/4 compaction   1/4 queues         1/4 for metadata, groups, garbage
 /// ```
 ///
@@ -24,12 +24,17 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return directBytes / 2;
     }
 
+    /// The largest request that is sure to find room some time, whatever the other connections hold.
+    public int requestBytesMax() {
+        return Buffers.Budget.frameBytesMax(connectionBytes());
+    }
+
     /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
     public long replicationBytes() {
         return directBytes / 16 * 3;
     }
 
-    /// Buffers that are kept for their next use.
+    /// Buffers that connections keep for their next use. Replication keeps as many again.
     public long freeBufferBytes() {
         return directBytes / 16;
     }

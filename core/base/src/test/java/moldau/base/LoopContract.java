@@ -157,13 +157,8 @@ public abstract class LoopContract {
         Loop other = stage.world().loops().data(1);
         Buffers.Lease[] lease = new Buffers.Lease[1];
         stage.on(loop, () -> {
-            lease[0] = loop.buffers().acquire(5000);
-            assertEquals(5000, lease[0].bytes().remaining());
-            lease[0].bytes().putInt(7);
-            Buffers.Lease larger = lease[0].grow(20_000);
-            assertEquals(7, larger.bytes().getInt(0));
-            assertEquals(4, larger.bytes().position());
-            lease[0] = larger;
+            lease[0] = loop.buffers().acquire(20_000);
+            assertEquals(20_000, lease[0].bytes().remaining());
         });
         stage.on(other, () -> lease[0].release());
 

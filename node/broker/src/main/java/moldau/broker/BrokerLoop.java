@@ -213,7 +213,7 @@ final class BrokerLoop {
 
     private Fetchers replicate(Common common, Configs configs) {
         Needs needs = common.needs();
-        CopyRules rules = CopyRules.of(node.settings());
+        CopyRules rules = CopyRules.of(node.settings(), world.memory(), world.loops().count());
         var self = new Fetchers.Self(
                 node.nodeId(), needs.brokerEpoch(), node.interBrokerListener(), copying(needs.network()));
         int loops = common.shards().count();
@@ -253,7 +253,7 @@ final class BrokerLoop {
 
     /// Gives clients something to talk to: `table` needs all loops, so it comes last.
     void answer(Map<Api, Handler> table, Admission admission, Bill.Source bills) {
-        connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings()),
+        connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings(), world.memory()),
                 admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
     }
 

@@ -63,8 +63,8 @@ final class ControllerSide {
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();
         admission = new Admission(world.clock(), connectionsMax, () -> configs.connections(needs.feed().image()),
                 new HostLimits(world, loop), null);
-        connections = new ClientConnections(loop, world.clock(), Limits.of(settings), admission, needs.quotas(),
-                new Dispatch(table, null), Refusals::log);
+        connections = new ClientConnections(loop, world.clock(), Limits.of(settings, world.memory()), admission,
+                needs.quotas(), new Dispatch(table, null), Refusals::log);
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
                 Advertised.controllerRegistration(node, incarnation), needs.active(),

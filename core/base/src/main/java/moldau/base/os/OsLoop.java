@@ -42,6 +42,7 @@ final class OsLoop implements Loop {
     private final AtomicBoolean awake = new AtomicBoolean(true);
     private final Timers timers = new Timers();
     private final Buffers buffers;
+    private final Buffers replicationBuffers;
     private final ByteBuffer shared = ByteBuffer.allocateDirect(SHARED_BYTES);
     private final Consumer<SelectionKey> dispatch = this::dispatch;
     private final Thread thread;
@@ -69,13 +70,16 @@ final class OsLoop implements Loop {
         }
     }
 
-    OsLoop(String name, int index, OsWorld.Options options, Clock clock, Buffers.Budget budget) {
+    OsLoop(String name, int index, OsWorld.Options options, Clock clock, Buffers.Budget budget,
+            Buffers.Budget replication) {
         this.name = name;
         this.index = index;
         this.clock = clock;
         this.bugs = options.bugs();
         this.mailbox = new Mailbox(options.mailboxTasksMax());
-        this.buffers = new Buffers(this, budget, options.memory().freeBufferBytes() / options.loops());
+        long keptBytesMax = options.memory().freeBufferBytes() / options.loops();
+        this.buffers = new Buffers(this, budget, keptBytesMax);
+        this.replicationBuffers = new Buffers(this, replication, keptBytesMax);
         try {
             this.selector = Selector.open();
         } catch (IOException e) {
@@ -145,6 +149,11 @@ final class OsLoop implements Loop {
     @Override
     public Buffers buffers() {
         return buffers;
+    }
+
+    @Override
+    public Buffers replicationBuffers() {
+        return replicationBuffers;
     }
 
     @Override

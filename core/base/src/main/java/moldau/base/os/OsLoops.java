@@ -10,6 +10,7 @@ final class OsLoops implements Loops {
     private final OsWorld.Options options;
     private final Clock clock;
     private final Buffers.Budget budget;
+    private final Buffers.Budget replication;
     private final OsLoop[] data;
     private OsLoop controller;
 
@@ -17,9 +18,10 @@ final class OsLoops implements Loops {
         this.options = options;
         this.clock = clock;
         this.budget = new Buffers.Budget(options.memory().connectionBytes());
+        this.replication = new Buffers.Budget(options.memory().replicationBytes());
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
-            data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, clock, budget);
+            data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, clock, budget, replication);
         }
         for (OsLoop loop : data) loop.start();
     }
@@ -37,7 +39,7 @@ final class OsLoops implements Loops {
     @Override
     public synchronized Loop controller() {
         if (controller == null) {
-            controller = new OsLoop(options.name() + "-controller", data.length, options, clock, budget);
+            controller = new OsLoop(options.name() + "-controller", data.length, options, clock, budget, replication);
             controller.start();
         }
         return controller;

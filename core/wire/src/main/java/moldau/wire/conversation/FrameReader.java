@@ -20,6 +20,9 @@ public final class FrameReader {
     /// The most that an announced size is believed at once, whatever came before.
     public static final int TRUSTED_BYTES_MAX = 1 << 20;
 
+    /// What is read at a time while memory is short. Small requests pass through it without a pooled buffer.
+    static final int PEEK_BYTES = 512;
+
     private final Buffers buffers;
     private final Sink sink;
     private int frameBytesMax;
@@ -28,9 +31,9 @@ public final class FrameReader {
     /// Bytes of the largest frame that came whole, within the bounds of trust.
     private int trustedBytes = FIRST_BYTES;
 
-    /// Bytes that came and were not handed on, `[0, position)` of the lease; null when there are
-    /// none.
+    /// Null if nothing is kept, or if it is kept on the heap.
     private Buffers.Lease lease;
+    /// Bytes that came and were not handed on, `[0, position)`; null when there are none.
     private ByteBuffer kept;
 
     /// Takes one frame, from position to limit. The buffer is borrowed for the call.
@@ -56,6 +59,8 @@ public final class FrameReader {
 
     /// Where the next bytes should go: into the kept frame, or null for the shared buffer.
     public ByteBuffer readInto() {
+        // Whatever is read has to be kept, so little is read while there is no room to keep more.
+        if (kept == null && !closed && buffers.budget().isTight(FIRST_BYTES)) kept = ByteBuffer.allocate(PEEK_BYTES);
         return kept;
     }
 
@@ -67,12 +72,24 @@ public final class FrameReader {
         long frame = SIZE_BYTES + (long) checkedSize(kept.getInt(0));
         int wanted = (int) Math.min(frame, Math.max(kept.capacity() * 2L, trustedBytes));
         if (wanted <= kept.position()) return true; // whole frames wait to be resumed
-        Buffers.Lease larger = lease.grow(wanted);
-        if (larger == null) return false;
-        lease = larger;
-        kept = larger.bytes();
+        if (frame > buffers.budget().frameBytesMax()) {
+            // Only another node can send it, and a batch that a leader has accepted must reach its followers.
+            moveTo(null, ByteBuffer.allocate(wanted));
+        } else {
+            Buffers.Lease larger = wanted < frame ? buffers.acquirePart(wanted) : null;
+            if (larger == null) larger = buffers.acquireWhole((int) frame);
+            if (larger == null) return false;
+            moveTo(larger, larger.bytes());
+        }
         limitToFrame();
         return true;
+    }
+
+    private void moveTo(Buffers.Lease larger, ByteBuffer bytes) {
+        bytes.put(kept.flip());
+        if (lease != null) lease.release();
+        lease = larger;
+        kept = bytes;
     }
 
     /// New bytes lie in `borrowed`, which may be the buffer [#readInto] gave.
@@ -90,12 +107,12 @@ public final class FrameReader {
 
     /// Offers again the frames that the sink did not take.
     public void resume() {
-        if (kept != null) handKept();
+        if (holdsBytes()) handKept();
     }
 
     /// Whether part of a frame, or a frame not taken, is kept.
     public boolean holdsBytes() {
-        return kept != null;
+        return kept != null && (handing || kept.position() > 0);
     }
 
     /// Gives everything back; nothing is handed on any more.
@@ -165,10 +182,10 @@ public final class FrameReader {
 
     private void keep(ByteBuffer rest) {
         int least = Math.max(FIRST_BYTES, rest.remaining());
-        lease = buffers.acquire(Math.max(least, believed(rest)));
+        lease = buffers.acquirePart(Math.max(least, believed(rest)));
+        // Memory has become short since this read began, which happens to few reads at a time.
         if (lease == null) lease = buffers.acquire(least);
-        if (lease == null) throw new Malformed("no buffers left for half a frame: their budget");
-        kept = lease.bytes();
+        kept = lease == null ? ByteBuffer.allocate(least) : lease.bytes();
         kept.clear();
         kept.put(rest);
         limitToFrame();

@@ -209,7 +209,7 @@ public final class Link {
         private int leavingVersion;
         private final Correspondence correspondence =
                 new Correspondence(way.clientId(), UNANSWERED_MAX).presenting(manner.nodePass());
-        private final FrameReader frames = new FrameReader(loop.buffers(), manner.answerBytesMax(), this);
+        private final FrameReader frames = new FrameReader(loop.replicationBuffers(), manner.answerBytesMax(), this);
         /// Stands in for the reader above where answers are kept; else null.
         private final KeptFrames kept =
                 manner.keepsAnswers() ? new KeptFrames(manner.answerBytesMax(), manner::array, this::frame) : null;
@@ -322,7 +322,7 @@ public final class Link {
 
         @Override
         public ByteBuffer readInto(Connection it) {
-            return frames.readInto();
+            return kept == null ? frames.readInto() : null;
         }
 
         @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import moldau.base.Buffers;
 import moldau.base.Loop;
@@ -27,6 +28,10 @@ class FrameReaderTest {
     private boolean taking = true;
 
     private FrameReader reader() {
+        return reader(buffers);
+    }
+
+    private FrameReader reader(Buffers buffers) {
         return new FrameReader(buffers, FRAME_MAX, new FrameReader.Sink() {
             @Override
             public boolean frame(ByteBuffer frame) {
@@ -231,6 +236,61 @@ class FrameReaderTest {
         reader.close();
         others.forEach(Buffers.Lease::release);
         assertEquals(0, budget.used());
+    }
+
+    /// Together they send ten times the budget, a few kilobytes at a time.
+    @Test
+    void manySlowSendersWaitForMemoryAndAllGetThrough() {
+        byte[] stream = stream(List.of(new byte[FRAME_MAX]));
+        var unread = new LinkedHashMap<FrameReader, ByteBuffer>();
+        for (int i = 0; i < 400; i++) unread.put(reader(), ByteBuffer.wrap(stream));
+
+        for (int round = 0; frames.size() < unread.size(); round++) {
+            assertTrue(round < 1_000, "the senders wait for each other");
+            unread.forEach((reader, bytes) -> readSome(reader, bytes, 7_000));
+            assertTrue(budget.used() <= budget.bytesMax());
+        }
+
+        assertEquals(0, budget.used());
+    }
+
+    @Test
+    void aSmallFramePassesWhileLargeOnesWait() {
+        byte[] large = stream(List.of(new byte[FRAME_MAX]));
+        for (int i = 0; i < 400; i++) {
+            FrameReader stalled = reader();
+            ByteBuffer bytes = ByteBuffer.wrap(large, 0, FRAME_MAX - 1);
+            for (int turn = 0; turn < 10; turn++) readSome(stalled, bytes, 60_000);
+        }
+        FrameReader reader = reader();
+        ByteBuffer small = ByteBuffer.wrap(stream(List.of(new byte[30], new byte[5_000])));
+
+        for (int turn = 0; turn < 5; turn++) readSome(reader, small, 60_000);
+
+        assertEquals(List.of(30, 5_000), frames.stream().map(frame -> frame.length).toList());
+        assertFalse(reader.holdsBytes());
+    }
+
+    @Test
+    void aFrameThatTheBudgetCouldNeverHoldGoesToTheHeap() {
+        var tiny = new Buffers.Budget(FRAME_MAX / 2);
+        FrameReader reader = reader(new Buffers(new Here(), tiny, 0));
+        ByteBuffer bytes = ByteBuffer.wrap(stream(List.of(new byte[FRAME_MAX])));
+
+        for (int turn = 0; turn < 30; turn++) readSome(reader, bytes, 10_000);
+
+        assertEquals(1, frames.size());
+        assertEquals(0, tiny.used());
+    }
+
+    /// One read, as a connection does it; none while the reader has no room.
+    private static void readSome(FrameReader reader, ByteBuffer from, int bytesMax) {
+        if (!from.hasRemaining() || !reader.makeRoom()) return;
+        ByteBuffer own = reader.readInto();
+        int count = Math.min(Math.min(bytesMax, from.remaining()), own == null ? bytesMax : own.remaining());
+        ByteBuffer piece = from.slice(from.position(), count);
+        from.position(from.position() + count);
+        reader.bytes(own == null ? piece : own.put(piece));
     }
 
     /// A loop that is always the current one.

@@ -1,6 +1,7 @@
 package moldau.broker.connection;
 
 import java.util.concurrent.TimeUnit;
+import moldau.base.MemoryBudget;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 
@@ -9,7 +10,7 @@ import moldau.broker.config.BrokerSettings;
 /// However long a frame or an answer takes on a slow link, the connection stays while any byte of it moves.
 /// The guards are against those who stop in the middle, for they hold memory.
 ///
-/// @param frameBytesMax `socket.request.max.bytes`
+/// @param frameBytesMax `socket.request.max.bytes`, or less on a node that has no memory for such a request
 /// @param idleNanosMax `connections.max.idle.ms`; [Long#MAX_VALUE] for ever
 /// @param halfFrameNanosMax silence within a frame that has begun (T2)
 /// @param unreadNanosMax how long no byte of an answer may be read (T46): longer than a
@@ -30,10 +31,10 @@ public record Limits(
     }
 
     /// As the settings say: a negative time means that idle connections stay.
-    public static Limits of(Settings settings) {
+    public static Limits of(Settings settings, MemoryBudget memory) {
         long idleMsMax = settings.get(BrokerSettings.CONNECTIONS_MAX_IDLE_MS);
         return new Limits(
-                settings.get(BrokerSettings.SOCKET_REQUEST_MAX_BYTES),
+                Math.min(settings.get(BrokerSettings.SOCKET_REQUEST_MAX_BYTES), memory.requestBytesMax()),
                 idleMsMax < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(idleMsMax),
                 DEFAULT.halfFrameNanosMax(), DEFAULT.unreadNanosMax());
     }

@@ -3,6 +3,7 @@ package moldau.broker.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import moldau.base.MemoryBudget;
 import moldau.broker.config.NodeSettings;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class LimitsTest {
     private static Limits with(String idleMsMax) {
         var read = (NodeSettings.Read.Good)
                 NodeSettings.development(Map.of("connections.max.idle.ms", idleMsMax));
-        return Limits.of(read.node().settings());
+        return Limits.of(read.node().settings(), MemoryBudget.DEFAULT);
     }
 
     @Test
