@@ -127,9 +127,11 @@ final class BrokerLoop {
         moves.removals(assigned::later);
         components.add(moves);
 
+        long keyTableBytes = common.world().memory().compactionBytes()
+                - (common.tier() == null ? 0 : common.tier().keyTableBytes());
         Compactor compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
                 ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
-                        () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective()))
+                        () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective(), keyTableBytes))
                 : null;
         this.upkeep = new LogUpkeep(
                 shard, assigned, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);

@@ -30,6 +30,7 @@ import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.security.Guards;
@@ -202,6 +203,7 @@ public final class Node {
         try {
             var node = new Node(world, settings, guards, home, plugins, front);
             plugins.start(home.clusterId(), () -> node.vitals().readings());
+            LOG.info(node.memory().describe(settings.settings().get(BrokerSettings.SOCKET_REQUEST_MAX_BYTES)));
             node.run();
             return node;
         } catch (RuntimeException | Error e) {
@@ -367,7 +369,12 @@ public final class Node {
     /// What this node counts, and how it fares.
     public Vitals vitals() {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
-                settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()));
+                settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
+                memory());
+    }
+
+    private MemoryFigures memory() {
+        return new MemoryFigures(world.memory(), loop);
     }
 
     /// Open listeners with their real ports.

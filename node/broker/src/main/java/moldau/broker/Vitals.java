@@ -12,6 +12,7 @@ import moldau.base.metrics.Readings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.metrics.ClusterFigures;
+import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.plugin.NodePlugins;
@@ -38,6 +39,7 @@ public final class Vitals {
     private final ClientQuotas quotas;
     private final NodePlugins plugins;
     private final Centre centre;
+    private final MemoryFigures memory;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
     interface Centre {
@@ -68,13 +70,14 @@ public final class Vitals {
     /// @param broker null without that role
     /// @param controller null without that role
     Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, NodePlugins plugins,
-            Centre centre) {
+            Centre centre, MemoryFigures memory) {
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
         this.quotas = quotas;
         this.plugins = plugins;
         this.centre = centre;
+        this.memory = memory;
     }
 
     /// A question to a loop that is under way.
@@ -109,6 +112,7 @@ public final class Vitals {
         if (broker != null) broker.tell(to);
         quotas.tell(to);
         plugins.tell(to);
+        memory.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);

@@ -6,6 +6,7 @@ import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.LogDir;
 import moldau.base.Random;
@@ -52,6 +53,10 @@ public final class BrokerTier {
     /// Reads and searches that wait for a thread or have one.
     final AtomicInteger reads = new AtomicInteger();
 
+    /// Remote segments are compacted for one partition of the node at a time, because each needs a key table.
+    final AtomicBoolean isCompacting = new AtomicBoolean();
+
+    private final long keyTableBytes;
     private final ObjectStore store;
     private volatile Settings settings;
 
@@ -71,7 +76,9 @@ public final class BrokerTier {
         this.random = world.random();
         this.store = store;
         this.settings = node.settings();
-        long cacheBytes = settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES);
+        long cacheBytes = Math.min(
+                settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES), world.memory().remoteStorageBytes());
+        this.keyTableBytes = world.memory().compactionBytes() / 2;
         this.loopCacheBytes = cacheBytes / 2 / world.loops().count();
         this.runBytes = Math.clamp(loopCacheBytes / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
         this.objects = new SegmentObjects(store, form, cacheBytes / 2);
@@ -86,6 +93,11 @@ public final class BrokerTier {
         this.fetchRate = rate(world, TieringSettings.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND,
                 TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM,
                 TieringSettings.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
+    }
+
+    /// The part of the node's memory for compaction that is set aside for remote segments.
+    public long keyTableBytes() {
+        return keyTableBytes;
     }
 
     private TierRate rate(World world, Setting<Long> perSecond, Setting<Integer> windows, Setting<Integer> seconds) {

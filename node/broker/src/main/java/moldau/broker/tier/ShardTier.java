@@ -40,9 +40,6 @@ public final class ShardTier implements Component {
     final RunCache runs;
     final Seldom troubles;
 
-    /// One compaction at a time, as each has a table of keys.
-    boolean isCompacting;
-
     private final Configs configs;
     private final DeletedTopics deleted;
     private final Map<Partition, TieredPartition> partitions = new LinkedHashMap<>();

@@ -193,16 +193,15 @@ final class TierLeader {
     private void compact() {
         Log log = partition.log();
         boolean may = log.settings().compacts() && log.settings().tiering().isOn() && nowMs() >= compactsFromMs
-                && all.tier.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE) && !all.isCompacting;
+                && all.tier.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE) && !all.tier.isCompacting.get();
         long wallMs = all.shard.wallMs();
         TierCompaction compaction = !may ? null : TierCompaction.ifDue(all.tier.reader, tiered.map(),
                 log.earliestOffset(), Math.min(log.startOffset(), log.lastStableOffset()), log.settings(), wallMs);
-        if (compaction == null) return;
-        Cleaning.Limits limits = CleanerSlots.Rules.of(all.tier.settings()).limits();
+        if (compaction == null || !all.tier.isCompacting.compareAndSet(false, true)) return;
+        Cleaning.Limits limits = CleanerSlots.Rules.of(all.tier.settings(), all.tier.keyTableBytes()).limits();
         List<AbortedTransaction> aborts = log.abortedTransactions(log.earliestOffset(), compaction.end());
         NavigableMap<Long, Integer> history = log.tier().history();
         var groups = new ArrayDeque<TierCompaction.Group>();
-        all.isCompacting = true;
         all.tier.copiers.run(null, () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)),
                 all.shard.loop(), failure -> {
                     if (failure != null) all.steps.warn("compact", tiered.id, failure);
@@ -225,7 +224,7 @@ final class TierLeader {
             return;
         }
         compaction.close();
-        all.isCompacting = false;
+        all.tier.isCompacting.set(false);
         // Each attempt reads the whole tier, so one that fails is not repeated soon.
         if (isWell) hurry();
         else compactsFromMs = nowMs() + 20 * all.tier.intervalMs();

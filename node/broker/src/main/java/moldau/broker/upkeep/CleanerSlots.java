@@ -22,13 +22,15 @@ public final class CleanerSlots {
     /// @param bytesPerSecond that all of them together may read and write
     /// @param limits of each
     public record Rules(int count, double bytesPerSecond, Cleaning.Limits limits) {
-        public static Rules of(Settings broker) {
+        /// @param tableBytesMax what the node's memory budget has for the key tables of these cleaners together
+        public static Rules of(Settings broker, long tableBytesMax) {
             int count = broker.get(BrokerLogSettings.LOG_CLEANER_THREADS);
             int each = Math.max(1, count);
+            long tableBytes = Math.min(broker.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE), tableBytesMax);
             return new Rules(count,
                     broker.get(BrokerLogSettings.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),
                     Cleaning.Limits.of(
-                            broker.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / each,
+                            tableBytes / each,
                             broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
                             broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_SIZE) / each));
         }

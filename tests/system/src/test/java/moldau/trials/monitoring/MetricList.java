@@ -37,7 +37,7 @@ final class MetricList {
             Map.entry("Quotas", "quota|throttl|_rate$|controllermutation|_queue_size|request_time"),
             Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager"),
             Map.entry("Controller and quorum", "^kafka_controller|raft|metadata"),
-            Map.entry("Process", "^(jvm|process)_|_kafkaserver_"),
+            Map.entry("Process", "^(jvm|process|moldau_memory)_|_kafkaserver_"),
             Map.entry("Requests and connections", ""));
 
     private final Map<String, String> kinds = new TreeMap<>();
