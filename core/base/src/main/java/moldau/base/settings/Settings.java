@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// A checked set of values for the settings of one table. Immutable.
 ///
@@ -124,9 +125,14 @@ public final class Settings {
 
     /// Keys that are not in the table, sorted.
     public List<Unknown> unknown() {
+        return unknown(_ -> false);
+    }
+
+    /// As above, without the keys that are declared elsewhere: to find the nearest key is costly.
+    public List<Unknown> unknown(Predicate<String> isDeclaredElsewhere) {
         List<Unknown> unknown = new ArrayList<>();
         for (String key : given.keySet()) {
-            if (!table.has(key)) unknown.add(new Unknown(key, table.nearest(key)));
+            if (!table.has(key) && !isDeclaredElsewhere.test(key)) unknown.add(new Unknown(key, table.nearest(key)));
         }
         return unknown;
     }

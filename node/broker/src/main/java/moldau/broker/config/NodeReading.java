@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
@@ -198,8 +199,8 @@ final class NodeReading {
                         + "or authentication.");
             }
         }
-        settings.unknown().forEach(unknown -> {
-            if (AccessSettings.isOfAuthorizer(unknown.key()) || TierStoreSettings.has(settings, unknown.key())) return;
+        Predicate<String> isOfPart = key -> AccessSettings.isOfAuthorizer(key) || TierStoreSettings.has(settings, key);
+        settings.unknown(isOfPart).forEach(unknown -> {
             // Plug-ins have settings of their own; what looks like a typing error is still told.
             if (PluginSettings.hasFolder(settings) && unknown.nearest().isEmpty()) return;
             if (!unknown.key().startsWith("listener.name.")) warnings.add(unknown.toString());
