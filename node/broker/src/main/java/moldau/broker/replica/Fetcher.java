@@ -16,6 +16,9 @@ import moldau.state.cluster.PartitionImage;
 final class Fetcher {
     private static final int LANES = 3;
     private static final long THROTTLED_PAUSE_MS = 100;
+    /// The last free lane is kept for a partition that is being synced, but not for a disk that has stalled.
+    private static final long SYNC_WAIT_MS_MAX = 50;
+    private static final long NOT_KEPT = Long.MIN_VALUE;
 
     private final Fetchers all;
     private final int leader;
@@ -28,6 +31,7 @@ final class Fetcher {
     private boolean willSend;
     private boolean closed;
     private Loop.Timer timer;
+    private long lastLaneKeptUntilMs = NOT_KEPT;
 
     Fetcher(Fetchers all, int leader) {
         this.all = all;
@@ -68,6 +72,7 @@ final class Fetcher {
         timer = null;
         long nowMs = clock.nowMs();
         long resumesMs = Long.MAX_VALUE;
+        boolean isOneSyncing = false;
         var ready = new ArrayList<Followed>(followed.size());
         var current = new ArrayList<Followed>(followed.size());
         for (Followed each : followed) {
@@ -80,6 +85,8 @@ final class Fetcher {
             }
             else if (!each.following.mayFetch(nowMs)) {
                 resumesMs = Math.min(resumesMs, each.following.resumesMs());
+            } else {
+                isOneSyncing |= !each.isAsked;
             }
         }
         followed = current;
@@ -87,10 +94,24 @@ final class Fetcher {
             // Perhaps for good: an answer under way is for partitions that follow no more.
             for (Lane each : lanes) each.close();
         }
-        if (!ready.isEmpty()) lane.ask(all.endpoint(leader), ready);
+        if (keepsLastLane(isOneSyncing, nowMs)) resumesMs = Math.min(resumesMs, lastLaneKeptUntilMs);
+        else if (!ready.isEmpty()) lane.ask(all.endpoint(leader), ready);
         if (resumesMs != Long.MAX_VALUE) {
             timer = loop.at((resumesMs + 1) * 1_000_000L, this::wake);
         }
+    }
+
+    /// If quiet partitions took the last free lane, one whose sync ends a moment later could not report it until a
+    /// fetch has timed out, and its producers would wait as long. So they wait for it and go together.
+    private boolean keepsLastLane(boolean isOneSyncing, long nowMs) {
+        int free = 0;
+        for (Lane each : lanes) if (!each.isBusy()) free++;
+        if (!isOneSyncing || free > 1) {
+            lastLaneKeptUntilMs = NOT_KEPT;
+            return false;
+        }
+        if (lastLaneKeptUntilMs == NOT_KEPT) lastLaneKeptUntilMs = nowMs + SYNC_WAIT_MS_MAX;
+        return nowMs < lastLaneKeptUntilMs;
     }
 
     /// Whether the throttle may hold this replica back: only one that is not in sync (KIP-73).

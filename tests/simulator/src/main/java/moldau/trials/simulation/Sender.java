@@ -16,6 +16,8 @@ import moldau.client.TopicPartition;
 final class Sender implements Resident {
     /// So many unheard of, and it waits: the producer's memory must never fill, for then it blocks.
     private static final int UNHEARD_MAX = 500;
+    static final String SLOW = "a record took more than 100 ms";
+    private static final long SLOW_NANOS = 100_000_000L;
 
     private final Stage stage;
     private final SimHost host;
@@ -109,9 +111,13 @@ final class Sender implements Resident {
     private CompletableFuture<Sent> send(TopicPartition partition) {
         long record = stage.ledger().sending(partition, number * 1000 + lives);
         byte[] value = Tag.of(record, partition, stage.profile().load().valueBytes());
+        long sentNanos = stage.universe().nowNanos();
         unheard++;
         return producer.send(new Event(partition.topic(), partition.partition(), Event.NOW, null, value, List.of()))
-                .whenComplete((sent, failure) -> heard(record, sent, failure));
+                .whenComplete((sent, failure) -> {
+                    if (stage.universe().nowNanos() - sentNanos > SLOW_NANOS) stage.reached().saw(SLOW);
+                    heard(record, sent, failure);
+                });
     }
 
     private void heard(long record, Sent sent, Throwable failure) {
