@@ -35,7 +35,7 @@ final class Everything implements Witness {
         this.cluster = cluster;
         this.replicas = replicas;
         this.tended = tended;
-        this.admin = new RetryingAdmin(stage, "partition-operator");
+        this.admin = new RetryingAdmin(stage, cluster, "partition-operator");
         this.storage = new RemoteStorage(stage, cluster, replicas);
         this.queue = new JobQueue(stage, cluster, replicas, admin);
         this.pipeline = new Pipeline(stage);
@@ -86,7 +86,8 @@ final class Everything implements Witness {
         Log log = partition.log();
         stage.says(stage.universe().acting() + " " + what + " " + partition + " in epoch " + partition.knownEpoch()
                 + ": start " + log.earliestOffset() + ", on disk " + log.startOffset() + ", committed "
-                + log.highWatermark() + ", end " + log.endOffset() + ", epochs " + log.tier().history());
+                + log.highWatermark() + ", stable " + log.lastStableOffset() + ", end " + log.endOffset()
+                + ", epochs " + log.tier().history());
     }
 
     /// Looks at what changes without a word.

@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import moldau.base.settings.Settings;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
@@ -18,11 +19,15 @@ import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeProducersRequest;
 import moldau.wire.message.DescribeQuorumRequest;
 import moldau.wire.message.DescribeTopicPartitionsRequest;
+import moldau.wire.message.DescribeTransactionsRequest;
 import moldau.wire.message.ListConfigResourcesRequest;
 import moldau.wire.message.ListGroupsRequest;
+import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListPartitionReassignmentsRequest;
+import moldau.wire.message.ListTransactionsRequest;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.Request;
+import moldau.wire.message.ShareGroupDescribeRequest;
 
 /// Asks all brokers in turn whatever can be asked without changing anything, as monitoring does. Any answer will do,
 /// or none: what must not happen is that a broker trips over the question.
@@ -52,12 +57,24 @@ final class Inspector {
 
     private void turn() {
         List<Request> questions = questions(chance.below(2) == 0 ? Tended.NAME : Stage.topic(0), chance.below(2));
+        if (stage.profile().shape().isEverything()) {
+            questions = Stream.concat(questions.stream(), questionsOfEverything().stream()).toList();
+        }
         Request question = questions.get(chance.below(questions.size()));
         links.ask(links.bootstrap().get(chance.below(links.bootstrap().size())), question)
                 .whenComplete((answer, _) -> {
                     if (answer != null) stage.reached().saw("an inspector was answered");
                 });
         world.loops().data(0).at(world.clock().nowNanos() + chance.tail(ASK_NANOS), this::turn);
+    }
+
+    private static List<Request> questionsOfEverything() {
+        return List.of(
+                new ShareGroupDescribeRequest(List.of(JobQueue.GROUP), false),
+                new DescribeTransactionsRequest(List.of(Pipeline.GROUP + 1)),
+                ListTransactionsRequest.DEFAULT,
+                ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(new ListOffsetsRequest.Topic(
+                        Pipeline.OUTPUT, List.of(ListOffsetsRequest.Partition.DEFAULT.withTimestamp(0))))));
     }
 
     private static List<Request> questions(String topic, int partition) {

@@ -25,7 +25,7 @@ final class QuotaOperator {
     QuotaOperator(Stage stage, Cluster cluster) {
         this.stage = stage;
         this.cluster = cluster;
-        this.admin = new RetryingAdmin(stage, "quota-operator");
+        this.admin = new RetryingAdmin(stage, cluster, "quota-operator");
     }
 
     void start() {

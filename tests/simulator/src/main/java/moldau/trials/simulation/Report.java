@@ -37,6 +37,7 @@ public record Report(
                 nanos / 1_000_000, events, fingerprint, acknowledged, sent));
         for (Fault each : done) text.append("  ").append(each).append('\n');
         reached.forEach((state, count) -> text.append("  ").append(count).append(" x ").append(state).append('\n'));
+        if (!requests.isEmpty()) text.append("  requests: ").append(requests).append('\n');
         return text.toString();
     }
 }

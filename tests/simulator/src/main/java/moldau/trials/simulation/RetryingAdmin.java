@@ -7,6 +7,7 @@ import moldau.base.Task;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.client.net.Links;
+import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
@@ -18,12 +19,14 @@ final class RetryingAdmin {
     private static final long AGAIN_NANOS = 100_000_000L;
 
     private final Stage stage;
+    private final Cluster cluster;
     private final SimHost host;
     private final Chance chance;
     private Links links;
 
-    RetryingAdmin(Stage stage, String name) {
+    RetryingAdmin(Stage stage, Cluster cluster, String name) {
         this.stage = stage;
+        this.cluster = cluster;
         this.host = stage.universe().host(name);
         this.chance = new Chance(stage.plan().seed(), name, 0);
     }
@@ -73,6 +76,9 @@ final class RetryingAdmin {
     }
 
     private Endpoint anyBroker() {
-        return links.bootstrap().get(chance.below(links.bootstrap().size()));
+        Machine broker = cluster.brokers().get(chance.below(cluster.brokers().size()));
+        ClusterImage image = cluster.image();
+        boolean isRegistered = image != null && image.broker(broker.id()) != null;
+        return isRegistered ? Cluster.endpoint(image, broker.id()) : cluster.endpoint(broker);
     }
 }

@@ -180,7 +180,9 @@ public final class Simulation {
     }
 
     private boolean isSettled() {
-        return whatIsMissing().isEmpty();
+        String missing = whatIsMissing();
+        stage.says(missing.isEmpty() ? "settled" : "not settled: " + missing);
+        return missing.isEmpty();
     }
 
     /// What keeps the cluster from being settled, for people; empty if nothing does.

@@ -1,0 +1,61 @@
+package moldau.trials.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.LogProvider;
+import moldau.wire.message.Api;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// A few seeds of the shape `everything` in each build. More run with `./moldau simulate swarm --shape everything`.
+class EverythingTest {
+    /// One broker; two brokers that keep one replica; four brokers that keep three.
+    private static final List<Long> SEEDS = List.of(0x0L, 0x4L, 0x3L);
+    /// A run that holds proves nothing about a feature that it did not use.
+    private static final List<String> EXERCISED = List.of(
+            "an object was uploaded", "an object was read", "an object was deleted",
+            "a call to the object store failed", "records were deleted", "the start of a log rose",
+            "a job was done", "a delayed job was done", "a job came from remote storage", "a dead letter was read",
+            "a client was throttled", "a transaction with offsets was committed",
+            "a transaction with offsets was aborted", "fault " + FaultKind.CUT_POWER.code(),
+            "fault " + FaultKind.FILL_DISK.code(), "fault " + FaultKind.REPLICATE.code(),
+            "fault " + FaultKind.STALL_STORE.code());
+
+    @BeforeAll
+    static void quiet() {
+        LogProvider.install();
+        LogLevels.ofProcess().silence();
+    }
+
+    private static Report run(long seed) {
+        return Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.everything(seed))));
+    }
+
+    @Test
+    void everyPromiseIsKeptWithEveryFeatureInUse() {
+        var unused = new TreeSet<>(EXERCISED);
+        var unsent = EnumSet.of(Api.JOIN_GROUP, Api.CONSUMER_GROUP_HEARTBEAT, Api.TXN_OFFSET_COMMIT);
+
+        for (long seed : SEEDS) {
+            Report report = run(seed);
+            assertTrue(report.held(), () -> "./moldau simulate run " + seed + " --shape everything\n" + report);
+            unused.removeAll(report.reached().keySet());
+            unsent.removeAll(report.requests().keySet());
+        }
+
+        assertEquals(Set.of(), unused, "what never happened");
+        assertEquals(Set.of(), unsent, "requests that were never sent");
+    }
+
+    @Test
+    @org.junit.jupiter.api.Tag("long")
+    void theSamePlanIsTheSameRun() {
+        assertEquals(run(SEEDS.getLast()).fingerprint(), run(SEEDS.getLast()).fingerprint());
+    }
+}
