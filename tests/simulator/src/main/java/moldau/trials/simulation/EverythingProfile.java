@@ -128,7 +128,9 @@ final class EverythingProfile {
         SETTINGS.lines().map(line -> line.split("=")).forEach(pair -> into.put(pair[0], pair[1]));
         into.put("share.coordinator.state.topic.replication.factor", "" + storage.replicas());
         into.put("share.coordinator.state.topic.min.isr", "" + storage.inSyncMin());
-        into.put("follower.fetch.last.tiered.offset.enable", "" + (new Chance(seed, "everything", 4).below(2) == 0));
+        var chance = new Chance(seed, "everything", 4);
+        into.put("follower.fetch.last.tiered.offset.enable", "" + (chance.below(2) == 0));
+        if (chance.below(3) == 0) into.put("moldau.share.memory.bytes", "" + (256 << chance.below(7)));
     }
 
     /// The settings of a consumer for one of the two group protocols. A group may have members of both.

@@ -183,7 +183,10 @@ final class Machine implements Resident {
         var directories = new Directories(world, dirs, DIR);
         if (directories.isUnformatted()) reached.saw("a node was formatted");
         else if (disk().exists(new Path("meta.properties"))) return;
-        new Format(world, new Format.Wish(CLUSTER, id(), stage.profile().shape().isVoting(), quorum(),
+        // Without a checkpoint a controller begins with the newest features, which the seeds of other shapes rely on.
+        Profile.Shape shape = stage.profile().shape();
+        boolean hasCheckpoint = shape.isVoting() || shape.isEverything() && isController();
+        new Format(world, new Format.Wish(CLUSTER, id(), hasCheckpoint, quorum(),
                 stage.plan().release().bootstrap(), true)).run(directories);
     }
 
