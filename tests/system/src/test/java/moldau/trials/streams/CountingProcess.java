@@ -57,10 +57,15 @@ final class CountingProcess {
     }
 
     static Process start(Properties settings, Path log) throws IOException {
+        return start(settings, log, "");
+    }
+
+    /// @param first comes before the class path of the tests, with its separator
+    static Process start(Properties settings, Path log, String first) throws IOException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
                 "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-ea:moldau...",
                 "--enable-native-access=ALL-UNNAMED", "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                first + System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 CountingProcess.class.getName()));
         for (Map.Entry<Object, Object> each : settings.entrySet()) {
             command.add(each.getKey() + "=" + each.getValue());

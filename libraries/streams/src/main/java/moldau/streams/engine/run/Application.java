@@ -240,10 +240,10 @@ final class Application implements AutoCloseable {
         return all;
     }
 
-    /// How far the group has read.
-    Map<TopicPartition, Groups.Committed> committed() {
+    /// How far the group has read these inputs.
+    Map<TopicPartition, Groups.Committed> committed(Collection<TopicPartition> inputs) {
         return config.exactlyOnce()
-                ? admin.groups().committedStable(id) : admin.groups().committed(id);
+                ? admin.groups().committedStable(id, inputs) : admin.groups().committed(id);
     }
 
     AssignmentRules rules() {

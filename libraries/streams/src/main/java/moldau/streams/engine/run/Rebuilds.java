@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
@@ -20,7 +19,7 @@ final class Rebuilds {
     private final Map<TaskId, Deque<Long>> times = new HashMap<>();
 
     /// @throws ProcessorStateException if it has happened to this task too often
-    void note(TaskId task, CorruptStoreException found, long nowMs) {
+    void note(TaskId task, ProcessorStateException found, long nowMs) {
         Deque<Long> its = times.computeIfAbsent(task, _ -> new ArrayDeque<>());
         its.removeIf(each -> nowMs - each > PERIOD_MS);
         if (its.size() >= COUNT_MAX) {

@@ -258,7 +258,7 @@ final class SnapshotJob implements Runnable {
         Map<TopicPartition, Long> starts = application.admin().offsets(changelogs.values(), Admin.EARLIEST);
         Map<TopicPartition, Long> ends = application.admin().offsets(changelogs.values(), Admin.LATEST);
         Map<TopicPartition, Groups.Committed> committed =
-                Collections.disjoint(inputs, changelogs.values()) ? Map.of() : application.committed();
+                Collections.disjoint(inputs, changelogs.values()) ? Map.of() : application.committed(inputs);
         long gained = 0;
         long records = 0;
         for (SnapshotOffer.Store each : offer.stores()) {

@@ -256,7 +256,8 @@ final class Tasks {
     }
 
     private void prepare(TopologyPlan plan, List<HeldTask> fresh) {
-        Map<TopicPartition, Groups.Committed> committed = application.committed();
+        Map<TopicPartition, Groups.Committed> committed =
+                application.committed(fresh.stream().flatMap(each -> each.task.inputs().stream()).toList());
         for (HeldTask each : fresh) {
             if (each.stage != Stage.RESTORING) continue;
             Map<TopicPartition, OffsetAndMetadata> resumed =

@@ -2,6 +2,7 @@ package moldau.streams.engine.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,45 @@ class StateDirectoryTest {
         try (StateDirectory directory = open()) {
             assertEquals(id, directory.processId());
         }
+    }
+
+    @Test
+    void stateThatWasNotUsedForTooLongIsDeleted() throws IOException {
+        try (StateDirectory directory = open()) {
+            TaskId written = new TaskId(0, 4);
+            for (Path each : List.of(directory.of(TASK), directory.of(written), directory.global())) {
+                Path store = Files.createDirectories(each.resolve("rocksdb/s"));
+                Files.writeString(store.resolve(each.equals(directory.of(written)) ? "000004.log" : "LOG"), "new");
+                StateDirectory.used(each, 3_600_000);
+            }
+            directory.deleteOlderThan(-1);
+            directory.deleteOlderThan(7_200_000);
+            assertEquals(2, directory.tasks().size());
+            directory.deleteOlderThan(600_000);
+            assertEquals(List.of(written), directory.tasks());
+            assertFalse(Files.exists(directory.global()));
+        }
+    }
+
+    @Test
+    void stateThatMayHaveAbortedChangesIsDeletedByTheNextProcess() {
+        try (StateDirectory directory = open()) {
+            directory.markUnclean(TASK);
+            directory.markUnclean(new TaskId(0, 4));
+            directory.markClean(TASK);
+        }
+        try (StateDirectory directory = open()) {
+            assertEquals(List.of(TASK), directory.tasks());
+        }
+    }
+
+    @Test
+    void aDiskThatKeepsCorruptingAStoreEndsInAnError() {
+        Rebuilds rebuilds = new Rebuilds();
+        ProcessorStateException found = new ProcessorStateException("corrupt");
+        for (int i = 0; i < 10; i++) rebuilds.note(TASK, found, i);
+        assertSame(found, assertThrows(StreamsException.class, () -> rebuilds.note(TASK, found, 10)).getCause());
+        rebuilds.note(TASK, found, 4_000_000);
     }
 
     @Test

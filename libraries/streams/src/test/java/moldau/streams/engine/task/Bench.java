@@ -55,7 +55,12 @@ public final class Bench implements TaskOutput {
         for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
         StreamTask task = new StreamTask(new TaskId(sub.id(), 0), sub, inputs, new Surroundings(
                 config, this, cache, directory, Map.of(), InstanceMetrics.unreported(Map.of())));
-        task.open();
+        try {
+            task.open();
+        } catch (RuntimeException failure) {
+            task.close(false);
+            throw failure;
+        }
         return task;
     }
 
@@ -76,7 +81,7 @@ public final class Bench implements TaskOutput {
         offsets.put(new TopicPartition(topic, 0), offset);
     }
 
-    private static ConsumerRecord<byte[], byte[]> record(
+    static ConsumerRecord<byte[], byte[]> record(
             String topic, long offset, byte[] key, byte[] value, long timestampMs) {
         return new ConsumerRecord<>(topic, 0, offset, timestampMs, TimestampType.CREATE_TIME,
                 -1, -1, key, value, new RecordHeaders(), Optional.empty());

@@ -1,9 +1,7 @@
 package moldau.streams.engine.task;
 
-import java.util.Map;
-import moldau.streams.engine.store.CommittedReads;
-import static moldau.client.common.IsolationLevel.READ_COMMITTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static moldau.client.common.IsolationLevel.READ_COMMITTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,8 +10,10 @@ import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import moldau.client.TopicPartition;
@@ -25,6 +25,8 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
+import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.SessionWindow;
@@ -71,6 +73,35 @@ class CachedStoresTest {
         cached.forEach(each -> topology.addStateStore(each.withCachingEnabled().withLoggingDisabled(), "user"));
         models.forEach(each -> topology.addStateStore(each.withLoggingDisabled(), "user"));
         return topology;
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void aWalkSeesEveryRowWhileItsChangesPushOthersOutOfTheCache() {
+        task = new Bench(directory).task(stores(), new Cache(60_000));
+        task.activate(0);
+        KeyValueStore<String, String> rows = (KeyValueStore<String, String>) task.stateStores().get("values");
+        for (int walk = 0; walk < 4; walk++) {
+            TreeMap<String, String> wanted = new TreeMap<>();
+            Random random = new Random(walk);
+            for (int i = 0; i < 3_000; i++) {
+                String key = "k" + random.nextInt(2_000);
+                String value = random.nextInt(5) == 0 ? null : walk + "-" + i;
+                rows.put(key, value);
+                wanted.compute(key, (_, _) -> value);
+            }
+            boolean deletes = walk < 3;
+            Map<String, String> seen = new TreeMap<>();
+            try (KeyValueIterator<String, String> all =
+                    walk == 1 ? rows.reverseAll() : walk == 2 ? rows.prefixScan("k", TEXT.serializer()) : rows.all()) {
+                all.forEachRemaining(row -> {
+                    seen.put(row.key, row.value);
+                    rows.put(row.key, deletes ? null : "seen");
+                });
+            }
+            assertEquals(wanted, seen, "walk " + walk);
+        }
+        task.close(false);
     }
 
     @SuppressWarnings("unchecked")

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,17 +22,8 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
 import moldau.streams.engine.store.Trees;
-import moldau.streams.kstream.Windowed;
-import moldau.streams.kstream.internals.SessionWindow;
-import moldau.streams.processor.StateStore;
-import moldau.streams.processor.api.ContextualProcessor;
-import moldau.streams.processor.api.Record;
 import moldau.streams.state.KeyValueStore;
-import moldau.streams.state.SessionStore;
-import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.Stores;
-import moldau.streams.state.VersionedKeyValueStore;
-import moldau.streams.state.WindowStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,9 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledStoresTest {
     private static final int KILLS = Integer.getInteger("streams.kills", 12);
     private static final int KILLS_PER_PROGRAM = 6;
-    private static final int KEYS = 8;
-    private static final Duration RETENTION = Duration.ofMinutes(2);
-    private static final int LATE_MS = 50_000;
 
     @TempDir
     private Path home;
@@ -59,43 +46,6 @@ class KilledStoresTest {
         STORES_WRITTEN,
         /// No kill: another instance goes on from a snapshot.
         SNAPSHOT
-    }
-
-    private static Topology topology(boolean isCached) {
-        Topology topology = new Topology().addSource("in", "a").addProcessor("any", AnyChanges::new, "in");
-        for (StoreBuilder<?> each : List.of(
-                Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("keys"), null, null),
-                Stores.windowStoreBuilder(
-                        Stores.persistentWindowStore("windows", RETENTION, Duration.ofSeconds(10), false), null, null),
-                Stores.sessionStoreBuilder(Stores.persistentSessionStore("sessions", RETENTION), null, null))) {
-            if (isCached) each.withCachingEnabled();
-            topology.addStateStore(each, "any");
-        }
-        return topology.addStateStore(Stores.versionedKeyValueStoreBuilder(
-                Stores.persistentVersionedKeyValueStore("versions", RETENTION), null, null), "any");
-    }
-
-    /// Takes the value of a record as the seed of what it does.
-    private static final class AnyChanges extends ContextualProcessor<String, String, Void, Void> {
-        @Override
-        public void process(Record<String, String> record) {
-            Random random = new Random(Long.parseLong(record.value()));
-            KeyValueStore<String, String> keys = context().getStateStore("keys");
-            WindowStore<String, String> windows = context().getStateStore("windows");
-            SessionStore<String, String> sessions = context().getStateStore("sessions");
-            VersionedKeyValueStore<String, String> versions = context().getStateStore("versions");
-            for (int left = random.nextInt(6); left >= 0; left--) {
-                String key = "k" + random.nextInt(KEYS);
-                String value = random.nextInt(4) == 0 ? null : "v" + random.nextInt(1_000);
-                long time = (record.timestamp() - random.nextInt(LATE_MS)) / 10_000 * 10_000;
-                switch (random.nextInt(4)) {
-                    case 0 -> keys.put(key, value);
-                    case 1 -> windows.put(key, value, time);
-                    case 2 -> sessions.put(new Windowed<>(key, new SessionWindow(time, time)), value);
-                    default -> versions.put(key, value, time);
-                }
-            }
-        }
     }
 
     @Test
@@ -142,7 +92,7 @@ class KilledStoresTest {
             bench = new Bench(at.toFile());
             if (isExactlyOnce) bench.with(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
             bench.logged.addAll(changelog);
-            task = bench.task(topology(isCached));
+            task = bench.task(AnyChanges.topology(isCached));
         }
 
         void work(Step last) throws IOException {
@@ -164,9 +114,9 @@ class KilledStoresTest {
             restore(task, Integer.MAX_VALUE);
             task.checkpoint();
             written = committed;
-            StreamTask folded = new Bench(fresh().toFile()).task(topology(false));
+            StreamTask folded = new Bench(fresh().toFile()).task(AnyChanges.topology(false));
             restore(folded, Integer.MAX_VALUE);
-            assertEquals(content(folded), content(task), what);
+            assertEquals(AnyChanges.content(folded, nowMs), AnyChanges.content(task, nowMs), what);
             folded.close(false);
             task.activate(0);
         }
@@ -249,27 +199,6 @@ class KilledStoresTest {
                 each.snapshot(store);
             }
             return to;
-        }
-
-        /// All that the stores promise to have: what has expired may be there or not.
-        @SuppressWarnings("unchecked")
-        private List<String> content(StreamTask of) {
-            Map<String, StateStore> stores = of.stateStores();
-            long from = nowMs - RETENTION.toMillis() + 1;
-            List<String> all = new ArrayList<>();
-            try (var keys = ((KeyValueStore<String, String>) stores.get("keys")).all();
-                    var windows = ((WindowStore<String, String>) stores.get("windows")).all();
-                    var sessions = ((SessionStore<String, String>) stores.get("sessions")).fetch("k0", "k9")) {
-                keys.forEachRemaining(each -> all.add("key " + each));
-                windows.forEachRemaining(each -> all.add(each.key.window().start() < from ? "" : "window " + each));
-                sessions.forEachRemaining(each -> all.add(each.key.window().end() < from ? "" : "session " + each));
-            }
-            var versions = (VersionedKeyValueStore<String, String>) stores.get("versions");
-            for (int key = 0; key < KEYS; key++) {
-                for (long at = from; at <= nowMs; at += 10_000) all.add(key + " " + versions.get("k" + key, at));
-            }
-            all.removeIf(String::isEmpty);
-            return all;
         }
     }
 

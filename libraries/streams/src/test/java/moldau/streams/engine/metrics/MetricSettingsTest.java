@@ -1,0 +1,42 @@
+package moldau.streams.engine.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// The settings that say over which time a thread's figures are reported.
+class MetricSettingsTest {
+    @Test
+    void aSummaryCountsWhatHappenedSinceTheLastOne() {
+        try (InstanceMetrics metrics = InstanceMetrics.unreported(Map.of());
+                ThreadMeters meters = new ThreadMeters(metrics, "t", () -> Thread.State.NEW)) {
+            ThreadSummary summary = new ThreadSummary("t", meters, 100, 0);
+            meters.processed(7, 1);
+            meters.committed(1);
+            assertNull(summary.lineIfDue(99));
+            assertEquals("In the last 100 ms t had records: 7, punctuations: 0, commits: 1", summary.lineIfDue(100));
+            meters.punctuated(1);
+            assertEquals("In the last 150 ms t had records: 0, punctuations: 1, commits: 0", summary.lineIfDue(250));
+            assertNull(new ThreadSummary("t", meters, -1, 0).lineIfDue(1_000));
+        }
+    }
+
+    @Test
+    void aValueCountsForAsManyWindowsAsThereAreSamples() {
+        for (int samples = 1; samples <= 4; samples++) {
+            try (InstanceMetrics metrics = InstanceMetrics.unreported(
+                    Map.of("metrics.num.samples", samples, "metrics.sample.window.ms", 10))) {
+                RecentValues values = new RecentValues(metrics).showIn(metrics.group("g"), "v", "values");
+                for (int window = 0; window < 6; window++) {
+                    metrics.tick(10L * window);
+                    values.note(10 - window);
+                }
+                assertEquals(4.0 + samples, metrics.metrics().values().stream()
+                        .filter(each -> each.metricName().name().equals("v-max")).findAny().orElseThrow()
+                        .metricValue());
+            }
+        }
+    }
+}

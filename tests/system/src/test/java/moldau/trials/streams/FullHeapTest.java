@@ -1,0 +1,94 @@
+package moldau.trials.streams;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import moldau.client.common.serialization.Serdes;
+import moldau.streams.KafkaStreams;
+import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Another part of the program fills the heap for a moment. The process lives on, and the instance fails with that
+/// cause instead of hanging.
+@Tag("long")
+class FullHeapTest {
+    @TempDir
+    Path home;
+
+    @Test
+    void theProgramOutlivesItsInstance() throws Exception {
+        try (Lab lab = Lab.ours(home)) {
+            lab.create("in", 1);
+            lab.create("out", 1);
+            Path log = home.resolve("log");
+            Process host = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx48m",
+                    "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
+                    System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                    Host.class.getName(), lab.address()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+            try {
+                assertTrue(host.waitFor(2, TimeUnit.MINUTES), "it hangs");
+                assertEquals(0, host.exitValue(), Files.readString(log));
+            } finally {
+                host.destroyForcibly();
+            }
+        }
+    }
+
+    static final class Host {
+        private static volatile Object ballast;
+        private static volatile Throwable heard;
+        private static volatile Throwable uncaught;
+
+        public static void main(String[] args) throws InterruptedException {
+            Thread.setDefaultUncaughtExceptionHandler((_, failure) -> uncaught = failure);
+            Properties settings = new Properties();
+            settings.putAll(Map.of("application.id", "host", "bootstrap.servers", args[0], "num.stream.threads", "2",
+                    "default.key.serde", Serdes.StringSerde.class, "default.value.serde", Serdes.StringSerde.class));
+            KafkaStreams streams = new KafkaStreams(CountedWords.ours(false), settings);
+            streams.setUncaughtExceptionHandler(failure -> {
+                heard = failure;
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            });
+            streams.start();
+            int status = 1;
+            try {
+                Lab.untilRunning(streams);
+                fillHeap();
+                Lab.until("failed", () -> streams.state() == KafkaStreams.State.ERROR);
+                assertInstanceOf(OutOfMemoryError.class, heard);
+                assertNull(uncaught);
+                status = 0;
+            } catch (AssertionError failure) {
+                failure.printStackTrace();
+                Thread.getAllStackTraces().forEach(
+                        (thread, stack) -> System.out.println(thread + " " + List.of(stack)));
+            } finally {
+                System.exit(status);
+            }
+        }
+
+        private static void fillHeap() {
+            long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+            for (int size = 1 << 16; System.nanoTime() < untilNanos; ) {
+                try {
+                    Object[] more = new Object[size];
+                    more[0] = ballast;
+                    ballast = more;
+                } catch (OutOfMemoryError _) {
+                    size = Math.max(1, size / 16);
+                }
+            }
+            ballast = null;
+        }
+    }
+}
