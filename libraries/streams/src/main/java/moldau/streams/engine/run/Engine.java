@@ -259,15 +259,16 @@ public final class Engine {
         return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
     }
 
-    private TaskLoop startThread(int number) {
+    private synchronized TaskLoop startThread(int number) {
         String name = clientId + "-StreamThread-" + number;
         TaskLoop loop = new TaskLoop(application, watch, name, number);
         loop.pause(isPaused);
+        // If the thread cannot be started, nobody is to wait for its end. Its first step waits for this monitor.
+        Thread.ofPlatform().name(name).daemon(false)
+                .start(helpers.guarded(() -> ScopedValue.where(WORKS_FOR, this).run(loop)));
         threads.put(number, loop);
         states.put(loop, ThreadState.CREATED);
         shareMemory();
-        Thread.ofPlatform().name(name).daemon(false)
-                .start(helpers.guarded(() -> ScopedValue.where(WORKS_FOR, this).run(loop)));
         return loop;
     }
 

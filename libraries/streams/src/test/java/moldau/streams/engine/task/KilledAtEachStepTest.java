@@ -26,8 +26,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A process restores, commits and takes snapshots, and is killed before each of its calls that change a file, RocksDB's
-/// own included. Whatever it leaves, no store is corrupt, and reading on gives the fold of the changelog. See
+/// A process restores, commits and takes snapshots, and is killed before each of its calls that change a file,
+/// RocksDB's own included. Whatever it leaves, no store is corrupt, and reading on gives the fold of the changelog. See
 /// `kill-images.c` for the kills. It tries every 97th step; `-Dstreams.kill.stride=1` tries all.
 @Tag("long")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it preloads a library with LD_PRELOAD")
