@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.Map.entry;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -132,6 +133,30 @@ class ArchitectureTest {
                 .orShould().callMethodWhere(callTo("java.util.UUID", "randomUUID"))
                 .because("the simulator must own time, chance, disk and network: pass a World instead")
                 .check(MOLDAU);
+    }
+
+    /// `Bugs.halting` is the one place in a library's jars that ends a process. Only our own programs may choose it,
+    /// directly or with `OsWorld.Options.standard`.
+    @Test
+    void aLibraryNeverEndsTheProcess() {
+        noClasses().that().resideInAnyPackage("moldau.base..", "moldau.wire..", "moldau.client..", "moldau.streams..",
+                        "moldau.test..", "moldau.log..", "moldau.replication..", "moldau.state..", "moldau.broker..")
+                .and().doNotHaveFullyQualifiedName("moldau.base.os.Bugs")
+                .and().doNotHaveFullyQualifiedName("moldau.base.os.OsWorld$Options")
+                .should().accessTargetWhere(accessTo("java.lang.Runtime", "halt", "exit"))
+                .orShould().accessTargetWhere(accessTo("java.lang.System", "exit"))
+                .orShould().accessTargetWhere(accessTo("moldau.base.os.Bugs", "halting"))
+                .orShould().accessTargetWhere(accessTo("moldau.base.os.OsWorld$Options", "standard"))
+                .orShould().accessTargetWhere(accessTo("moldau.base.os.LibraryWorld", "reportFailuresTo"))
+                .because("a library, the embedded node included, is a guest in its process: use a LibraryWorld")
+                .check(MOLDAU);
+    }
+
+    /// Method references count too.
+    private static DescribedPredicate<JavaAccess<?>> accessTo(String owner, String... names) {
+        Set<String> wanted = Set.of(names);
+        return DescribedPredicate.describe("uses of " + owner + "." + wanted,
+                access -> access.getTargetOwner().getName().equals(owner) && wanted.contains(access.getName()));
     }
 
     /// Clients and streams run inside of a program whose own settings name its own classes; they have
