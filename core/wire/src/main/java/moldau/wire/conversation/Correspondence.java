@@ -109,13 +109,23 @@ public final class Correspondence {
             throw new Malformed("answer to request " + id + ": expected that to " + ids[first]
                 + ", a " + api.apiName());
         }
-        if (api == Api.API_VERSIONS && isVersionRefused(frame, reader.position())) {
-            version = 0;
-        }
+        if (api == Api.API_VERSIONS) version = versionOfOffer(frame, reader.position(), version);
         Response response = api.readResponse(reader, version);
         first = (first + 1) % apis.length;
         count--;
         return new Answer(id, api, version, response);
+    }
+
+    /// A refusal should be in version 0, and any other answer in the version that was asked for. Not every server
+    /// keeps to that, and Apache Kafka's client reads both.
+    private static int versionOfOffer(ByteBuffer frame, int body, int asked) {
+        boolean isRefused = isVersionRefused(frame, body);
+        try {
+            Api.API_VERSIONS.readResponse(new WireReader(frame.duplicate().position(body)), isRefused ? 0 : asked);
+            return isRefused ? 0 : asked;
+        } catch (Malformed _) {
+            return isRefused ? asked : 0;
+        }
     }
 
     private static boolean isVersionRefused(ByteBuffer frame, int body) {

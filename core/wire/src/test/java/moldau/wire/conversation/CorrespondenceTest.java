@@ -97,6 +97,17 @@ class CorrespondenceTest {
     }
 
     @Test
+    void anAnswerToApiVersionsIsReadInEitherVersion() {
+        Response refusal = ApiVersionsResponse.DEFAULT.withErrorCode(Errors.UNSUPPORTED_VERSION);
+        Response invalid = ApiVersionsResponse.DEFAULT.withErrorCode(Errors.INVALID_REQUEST);
+        ask(Api.API_VERSIONS, 4);
+        ask(Api.API_VERSIONS, 4);
+
+        assertEquals(refusal, correspondence.answer(answer(Api.API_VERSIONS, 4, 0, refusal)).response());
+        assertEquals(invalid, correspondence.answer(answer(Api.API_VERSIONS, 0, 1, invalid)).response());
+    }
+
+    @Test
     void answersNobodyAskedForAreMalformed() {
         ByteBuffer first = answer(Api.HEARTBEAT, 4, 0, HeartbeatResponse.DEFAULT);
         assertThrows(Malformed.class, () -> correspondence.answer(first));

@@ -1,11 +1,13 @@
 package moldau.trials.wire;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Pattern;
 
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue;
@@ -18,6 +20,7 @@ import moldau.wire.Message;
 /// Every api, record and embedded message at every version, against Apache Kafka's classes.
 class MessagesAgreeTest {
     private static final int MESSAGES_PER_VERSION = 200;
+    private static final int CHANGED_PER_VERSION = 60;
     /// How Apache's converters and ours show records: by their size, by their bytes.
     private static final Pattern RECORDS =
             Pattern.compile("\"(unalignedRecords|records)(SizeInBytes)?\":(\"[^\"]*\"|[0-9]+|null)");
@@ -43,6 +46,36 @@ class MessagesAgreeTest {
                 long seed = version * 1_000_003L + i;
                 agree(ours, apache, version, RandomStruct.bytes(apache.schema(version), seed));
             }
+        }
+    }
+
+    /// Apache Kafka's parser decides what brokers and clients may get away with, in requests and in responses.
+    @ParameterizedTest
+    @MethodSource("all")
+    void whateverApacheReadsOfChangedBytesWeReadToo(Ours ours) throws Exception {
+        Apache apache = Apache.of(ours.name());
+        for (int version = ours.versionMin(); version <= ours.versionMax(); version++) {
+            var random = new Random(version);
+            for (int i = 0; i < CHANGED_PER_VERSION; i++) {
+                ByteBuffer whole = RandomStruct.bytes(apache.schema(version), random.nextLong());
+                ByteBuffer bytes = ByteBuffer.allocate(whole.remaining() + 4).put(whole).clear();
+                // Tagged fields and their counts are at the end.
+                int at = random.nextBoolean() ? random.nextInt(bytes.limit())
+                        : Math.max(0, bytes.limit() - 5 - random.nextInt(12));
+                bytes.put(at, (byte) (random.nextInt(7) - 3));
+                if (!isReadBy(apache, bytes, version)) continue;
+                int read = version;
+                assertDoesNotThrow(() -> ours.readStart(bytes, read), "version " + version + ", message " + i);
+            }
+        }
+    }
+
+    private static boolean isReadBy(Apache apache, ByteBuffer bytes, int version) throws ReflectiveOperationException {
+        try {
+            apache.read(bytes, version);
+            return true;
+        } catch (RuntimeException _) {
+            return false;
         }
     }
 

@@ -104,6 +104,11 @@ final class Ours {
         }
     }
 
+    /// Reads a message, and ignores what follows it.
+    Message readStart(ByteBuffer bytes, int version) throws ReflectiveOperationException {
+        return (Message) read.invoke(null, new WireReader(bytes), version);
+    }
+
     static ByteBuffer write(Message message, int version) {
         message.write(OUT.begin(), version);
         return ByteBuffer.wrap(OUT.toBytes());
