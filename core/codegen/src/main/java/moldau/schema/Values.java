@@ -161,7 +161,9 @@ final class Values {
                 Type.Primitive type = field.type().primitive();
                 boolean isError = type == Type.Primitive.INT16 && field.name().equals(ERROR_CODE);
                 boolean isThrottle = type == Type.Primitive.INT32 && field.name().equals(THROTTLE_TIME);
-                yield "out." + (isError || isThrottle ? field.name() : type.text) + "(" + value
+                boolean isMessage = type == Type.Primitive.STRING && field.name().matches(".*[eE]rrorMessage");
+                String method = isError || isThrottle ? field.name() : isMessage ? "errorMessage" : type.text;
+                yield "out." + method + "(" + value
                         + (type.bytes > 0 ? "" : ", " + encoding) + ");";
             }
         };

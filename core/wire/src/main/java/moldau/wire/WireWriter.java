@@ -23,6 +23,8 @@ import moldau.base.Disk;
 /// [#contiguous]. The frame's length is patched in by [#endFrame]. No method but those at the end
 /// allocates, except to grow.
 public final class WireWriter {
+    /// What is kept of an error message that is too long.
+    private static final int SHORTENED_CHARACTERS = 1_000;
     /// Borrowed buffers shorter than this are copied: one more piece costs more than the copy.
     public static final int SPLICE_BYTES_MIN = 512;
 
@@ -227,6 +229,13 @@ public final class WireWriter {
         if (flexible) uvarint(bytes + 1);
         else int16(bytes);
         putText(text, bytes);
+    }
+
+    /// A string that is shortened if it does not fit: a message may quote a name that is itself as long as a string
+    /// can be, and the client must still get its error code.
+    public void errorMessage(String text, boolean flexible) {
+        boolean fits = text == null || utf8Size(text) <= WireReader.STRING_BYTES_MAX;
+        string(fits ? text : text.substring(0, text.offsetByCodePoints(0, SHORTENED_CHARACTERS)) + "...", flexible);
     }
 
     private void putText(String text, int bytes) {

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import moldau.wire.message.ApiVersionsResponse;
+import moldau.wire.message.DescribeAclsResponse;
 
 class WireWriterTest {
     @Test
@@ -102,5 +103,15 @@ class WireWriterTest {
         assertEquals("ASNFZ4mrze9-3LqYdlQyEA", id.toString());
         assertEquals(id, Uuid.parse(id.toString()));
         assertThrows(IllegalArgumentException.class, () -> Uuid.parse("too short"));
+    }
+
+    @Test
+    void anErrorMessageThatQuotesTheLongestNameIsShortened() {
+        var out = new WireWriter().begin();
+
+        DescribeAclsResponse.DEFAULT.withErrorMessage("No group " + "€".repeat(11_000)).write(out, 3);
+
+        assertEquals("No group " + "€".repeat(991) + "...",
+                DescribeAclsResponse.read(new WireReader(ByteBuffer.wrap(out.toBytes())), 3).errorMessage());
     }
 }

@@ -53,7 +53,7 @@ final class Admission {
             return invalid("base offset " + batch.baseOffset() + ": expected 0");
         }
         if (batch.hasDeleteHorizon()) return invalid("clients do not set a delete horizon");
-        if (batch.hasProducerId() && (batch.baseSequence() < 0 || batch.producerEpoch() < 0)) {
+        if (batch.hasProducerId() && (batch.baseSequence() < 0 || batch.producerEpoch() < Batch.NO_PRODUCER_EPOCH)) {
             return invalid("producer " + batch.producerId() + " with epoch " + batch.producerEpoch()
                 + " and sequence " + batch.baseSequence() + ": expected 0 or more");
         }

@@ -119,16 +119,12 @@ public final class Validation implements AutoCloseable {
         if (batch.isControl()) {
             return rejected(Errors.INVALID_RECORD, "control batches are not for clients to write");
         }
-        if ((batch.attributes() & ~ATTRIBUTES_MASK) != 0) {
-            return rejected(Errors.INVALID_RECORD,
-                "attributes " + batch.attributes() + " with reserved bits set");
-        }
         return checkProducer(batch);
     }
 
     private static Validated checkProducer(Batch batch) {
         boolean known = batch.hasProducerId();
-        if (known && (batch.baseSequence() < 0 || batch.producerEpoch() < 0)) {
+        if (known && (batch.baseSequence() < 0 || batch.producerEpoch() < Batch.NO_PRODUCER_EPOCH)) {
             return rejected(Errors.INVALID_RECORD, "sequence " + batch.baseSequence()
                 + " and epoch " + batch.producerEpoch() + " of producer " + batch.producerId());
         }
@@ -209,7 +205,10 @@ public final class Validation implements AutoCloseable {
             maxTimestampDelta = 0;
         }
         Codec target = rules.target(batch.codec());
-        if (target != batch.codec() || !consecutive) {
+        // Apache Kafka takes a delete horizon or an unknown attribute from a client. Rebuilding drops both, so that no
+        // client decides when tombstones go, or sets a bit that a later format may give a meaning.
+        boolean hasOtherAttributes = (batch.attributes() & ~ATTRIBUTES_MASK) != 0;
+        if (target != batch.codec() || !consecutive || hasOtherAttributes) {
             return rebuild(batch, rules, target, appendTimeMs, unpacked);
         }
         if (rules.appendTime()) {

@@ -73,13 +73,14 @@ class ValidationTest {
     }
 
     @Test
-    void reservedAttributesAreRefused() {
+    void reservedAttributesAreDropped() {
         for (int bit = 6; bit < 16; bit++) {
             ByteBuffer sent = batch(Head.DEFAULT, 1);
             sent.putShort(Batch.AT_ATTRIBUTES, (short) (1 << bit));
             new Batch().wrap(sent).patchCrc();
 
-            assertEquals(Errors.INVALID_RECORD, reject(sent, Rules.DEFAULT).error(), "bit " + bit);
+            Accepted taken = accept(sent, Rules.DEFAULT);
+            assertEquals(batch(Head.DEFAULT, 1), taken.buffer().slice(taken.position(), taken.size()), "bit " + bit);
         }
     }
 
@@ -105,11 +106,13 @@ class ValidationTest {
 
     @Test
     void producersHaveEpochsAndSequences() {
-        Head noEpoch = Head.DEFAULT.withProducer(7, (short) -1, 0);
+        Head noEpoch = Head.DEFAULT.withProducer(7, (short) -2, 0);
         Head noSequence = Head.DEFAULT.withProducer(7, (short) 0, -1);
 
         assertEquals(Errors.INVALID_RECORD, reject(batch(noEpoch, 1), Rules.DEFAULT).error());
         assertEquals(Errors.INVALID_RECORD, reject(batch(noSequence, 1), Rules.DEFAULT).error());
+        // Apache Kafka takes the epoch that stands for none.
+        assertFalse(accept(batch(Head.DEFAULT.withProducer(7, (short) -1, 0), 1), Rules.DEFAULT).rebuilt());
     }
 
     @Test

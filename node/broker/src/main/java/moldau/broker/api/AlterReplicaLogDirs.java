@@ -14,6 +14,7 @@ import moldau.broker.storage.ReplicaPlaces;
 import moldau.log.LogName;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.TopicImage;
+import moldau.state.cluster.TopicNames;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.AlterReplicaLogDirsRequest;
@@ -63,7 +64,8 @@ final class AlterReplicaLogDirs implements Handler {
     }
 
     private short move(Shard shard, String topic, int index, LogDir dir) {
-        if (topic.isEmpty() || index < 0) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        if (topic.length() > TopicNames.LENGTH_MAX) return Errors.INVALID_TOPIC_EXCEPTION;
+        if (!TopicNames.isLegal(topic) || index < 0) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         var name = new TopicPartition(topic, index);
         if (LogName.future(name, Uuid.ZERO) == null) return Errors.INVALID_TOPIC_EXCEPTION;
         if (!dirs.has(dir)) return Errors.LOG_DIR_NOT_FOUND;

@@ -17,6 +17,7 @@ import moldau.wire.message.ApiVersionsResponse;
 /// behaviours 4-12).
 public final class ApiVersions implements Handler {
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?");
+    private static final int SOFTWARE_CHARACTERS_MAX = 256;
     /// Produce 0-2 are refused, but old librdkafka takes their absence for a lack of codecs (KIP-896).
     private static final short PRODUCE_VERSION_SHOWN = 0;
     /// From here on features whose minimum is 0 may be shown (KIP-1022).
@@ -57,7 +58,7 @@ public final class ApiVersions implements Handler {
                 return;
             }
             request.client().software(new ClientConnection.Software(
-                    body.clientSoftwareName(), body.clientSoftwareVersion()));
+                    shortened(body.clientSoftwareName()), shortened(body.clientSoftwareVersion())));
             if (request.version() >= ADDRESSED && addressed
                     && !isUs.test(body.clusterId(), body.nodeId())) {
                 responder.send(ApiVersionsResponse.DEFAULT
@@ -89,6 +90,11 @@ public final class ApiVersions implements Handler {
     }
 
     private static boolean isLegal(String software) {
-        return software.length() <= 256 && SOFTWARE.matcher(software).matches();
+        return SOFTWARE.matcher(software).matches();
+    }
+
+    /// The name is kept for as long as the connection lives, and becomes a label of a metric.
+    private static String shortened(String software) {
+        return software.substring(0, Math.min(software.length(), SOFTWARE_CHARACTERS_MAX));
     }
 }

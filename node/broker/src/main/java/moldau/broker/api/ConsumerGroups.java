@@ -58,6 +58,10 @@ final class ConsumerGroups {
         for (String group : body.groupIds()) {
             var slot = gather.slot();
             ConsumerGroupDescribeRequest one = body.withGroupIds(List.of(group));
+            if (group.isEmpty()) {
+                slot.put(GroupErrors.describeConsumerGroups(one, Errors.INVALID_GROUP_ID).groups().getFirst());
+                continue;
+            }
             routing.<ConsumerGroupDescribeResponse>ask(request, group,
                     (coordinator, _, _) -> coordinator.describeConsumerGroups(one),
                     answer -> slot.put(allowed(answer.groups().getFirst(), body)),

@@ -4,6 +4,7 @@ import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
 
@@ -22,6 +23,11 @@ public final class InitProducerId implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         InitProducerIdRequest body = Bodies.read(request, InitProducerIdRequest::read);
+        if ((body.producerId() == Batch.NO_PRODUCER_ID) != (body.producerEpoch() == Batch.NO_PRODUCER_EPOCH)) {
+            responder.send(InitProducerIdResponse.DEFAULT.withErrorCode(Errors.INVALID_REQUEST)
+                    .withProducerId(Batch.NO_PRODUCER_ID).withProducerEpoch(Batch.NO_PRODUCER_EPOCH)::write);
+            return;
+        }
         if (body.transactionalId() != null) {
             transactions.init(request, body, responder);
             return;

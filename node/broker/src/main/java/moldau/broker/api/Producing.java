@@ -25,6 +25,10 @@ import moldau.wire.message.ProduceRequest;
 final class Producing {
     private static final short ALL = -1;
     private static final short NONE = 0;
+    /// A request's timeout is for its replicas only, and may be 0. A batch that is still on its way into the log gets
+    /// this much more time, so many times at most.
+    private static final long GRACE_NANOS = 50_000_000;
+    private static final int GRACES_MAX = 20;
 
     private final Request request;
     private final ProduceRequest body;
@@ -37,6 +41,7 @@ final class Producing {
     private boolean allHanded;
     private boolean answered;
     private Loop.Timer timer;
+    private int graces;
 
     Producing(
             Request request, ProduceRequest body, Responder responder, Shard home,
@@ -78,6 +83,10 @@ final class Producing {
     }
 
     private void timeUp() {
+        if (!answered && graces++ < GRACES_MAX && parts.stream().anyMatch(part -> !part.done && !part.awaitsReplicas)) {
+            timer = home.loop().at(home.clock().nowNanos() + GRACE_NANOS, this::timeUp);
+            return;
+        }
         for (Part part : parts) if (!part.done) part.error = Errors.REQUEST_TIMED_OUT;
         if (answered) return;
         home.waits().writeExpires();
@@ -120,6 +129,7 @@ final class Producing {
         private Partition partition;
         private long lastOffset = -1;
         private boolean done;
+        private volatile boolean awaitsReplicas;
         short error;
         String message;
         long baseOffset = -1;
@@ -208,6 +218,7 @@ final class Producing {
                 if (!partition.isGone()) refused.noSpace(partition.directory(), partition);
                 refuse(Errors.KAFKA_STORAGE_ERROR, "the disk is full or broken");
             } else if (wantsAll()) {
+                awaitsReplicas = lastOffset >= partition.log().highWatermark();
                 partition.whenCommitted(lastOffset + 1, this);
             } else {
                 done(this);

@@ -87,6 +87,10 @@ final class ShareGroupApis {
                 slot.put(nothing.withErrorCode(Errors.UNSUPPORTED_VERSION).withErrorMessage(OFF));
                 continue;
             }
+            if (id.isEmpty()) {
+                slot.put(nothing.withErrorCode(Errors.INVALID_GROUP_ID));
+                continue;
+            }
             routing.<ShareGroupDescribeResponse.Group>ask(request, id,
                     (coordinator, _, _) -> coordinator.shareMembers().describe(id),
                     group -> slot.put(body.includeAuthorizedOperations() && group.errorCode() == Errors.NONE

@@ -179,8 +179,13 @@ final class ShareGroupOffsets {
     private void change(
             Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
             Consumer<ShareGroupApis.Outcome> done) {
-        if (groups.areServed(request)) groups.change(request, group, question, done);
-        else done.accept(ShareGroupApis.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
+        if (!groups.areServed(request)) {
+            done.accept(ShareGroupApis.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
+        } else if (group.isEmpty()) {
+            done.accept(ShareGroupApis.Outcome.refused(Errors.INVALID_GROUP_ID, "The group id is empty."));
+        } else {
+            groups.change(request, group, question, done);
+        }
     }
 
     private static Uuid id(ClusterImage image, String name) {

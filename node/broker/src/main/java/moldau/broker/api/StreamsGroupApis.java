@@ -93,6 +93,10 @@ final class StreamsGroupApis {
                 slot.put(nothing.withErrorCode(Errors.UNSUPPORTED_VERSION));
                 continue;
             }
+            if (id.isEmpty()) {
+                slot.put(nothing.withErrorCode(Errors.INVALID_GROUP_ID));
+                continue;
+            }
             routing.<StreamsGroupDescribeResponse.Group>ask(request, id,
                     (coordinator, _, _) -> coordinator.describeStreamsGroup(id),
                     group -> slot.put(completed(group, body)),

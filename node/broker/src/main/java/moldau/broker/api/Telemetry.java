@@ -18,6 +18,7 @@ import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Sorted;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Codec;
 import moldau.wire.message.GetTelemetrySubscriptionsRequest;
 import moldau.wire.message.GetTelemetrySubscriptionsResponse;
 import moldau.wire.message.PushTelemetryRequest;
@@ -76,8 +77,12 @@ final class Telemetry {
         if (instance.isReserved()) return Errors.INVALID_REQUEST;
         Wanted wanted = wanted(request, instance);
         if (body.subscriptionId() != wanted.id()) return Errors.UNKNOWN_SUBSCRIPTION_ID;
-        if (body.compressionType() != UNCOMPRESSED) return Errors.UNSUPPORTED_COMPRESSION_TYPE;
         ByteBuffer metrics = body.metrics();
+        // A client that is asked for no metrics may still name a codec for the nothing that it sends.
+        boolean isKnownCodec = body.compressionType() >= UNCOMPRESSED && body.compressionType() <= Codec.ZSTD.id();
+        if (!isKnownCodec || body.compressionType() != UNCOMPRESSED && metrics.hasRemaining()) {
+            return Errors.UNSUPPORTED_COMPRESSION_TYPE;
+        }
         if (metrics.remaining() > bytesMax) return Errors.TELEMETRY_TOO_LARGE;
         try {
             clients.told(instance, request.clientId(), metrics,

@@ -33,7 +33,10 @@ public record AclFilter(
     public static DescribeAclsResponse describe(ClusterImage image, DescribeAclsRequest request) {
         AclFilter filter = of(request);
         Problem wrong = filter.check();
-        if (!wrong.isNone()) {
+        // A code of a later version matches no ACL here. Apache Kafka refuses only the code 0, which means unknown.
+        boolean namesUnknown = request.resourceTypeFilter() == 0 || request.patternTypeFilter() == 0
+                || request.operation() == 0 || request.permissionType() == 0;
+        if (namesUnknown) {
             return DescribeAclsResponse.DEFAULT
                     .withErrorCode(wrong.code()).withErrorMessage(wrong.message());
         }

@@ -55,7 +55,7 @@ final class FeatureChange {
 
     private Problem update(List<UpdateFeaturesRequest.FeatureUpdate> updates) {
         var names = new HashSet<String>();
-        for (var each : updates) {
+        for (var each : updates.stream().distinct().toList()) {
             if (!names.add(each.feature())) {
                 return new Problem(Errors.INVALID_REQUEST, "Duplicate feature " + each.feature());
             }

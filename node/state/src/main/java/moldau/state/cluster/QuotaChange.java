@@ -61,7 +61,9 @@ final class QuotaChange {
     private Problem alter(AlterClientQuotasRequest.Entry entry) {
         var parts = new TreeMap<String, QuotaEntity.Name>();
         for (var part : entry.entity()) {
-            if (parts.put(part.entityType(), new QuotaEntity.Name(part.entityName())) != null) {
+            var name = new QuotaEntity.Name(part.entityName());
+            QuotaEntity.Name before = parts.put(part.entityType(), name);
+            if (before != null && !before.equals(name)) {
                 return invalid("Invalid client quota entity, type " + part.entityType()
                         + " appears twice");
             }

@@ -24,6 +24,8 @@ import moldau.wire.message.JoinGroupResponse;
 
 /// JoinGroup: a member comes, or comes back.
 public final class Joins {
+    private static final int PREFIX_CHARACTERS_MAX = 10_000;
+
     /// A static member may be admitted without being told its id first, a dynamic one since v4 not:
     /// an answer lost on the way would leave a member behind that nobody is (KIP-394).
     private static final int MEMBER_ID_REQUIRED_SINCE = 4;
@@ -146,7 +148,8 @@ public final class Joins {
     private Decision<GroupRecord, JoinGroupResponse> newcomer(ClassicGroup group, Join join) {
         String instanceId = join.instanceId();
         String prefix = instanceId != null ? instanceId : join.caller().clientId();
-        String memberId = prefix + "-" + randomId();
+        // The prefix is the client's own text. The whole id has to fit into a string of an answer and of a record.
+        String memberId = (prefix.length() > PREFIX_CHARACTERS_MAX ? "member" : prefix) + "-" + randomId();
         if (instanceId != null) {
             String oldId = group.memberOf(instanceId);
             return oldId == null

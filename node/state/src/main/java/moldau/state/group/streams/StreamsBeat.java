@@ -49,7 +49,7 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
         if (joins()) it = it.withTopologyEpoch(request.topology().epoch()).withUserEndpoint(null);
         if (before == null) it = it.withInstanceId(request.instanceId()).withRackId(null);
         if (request.rackId() != null) it = it.withRackId(request.rackId());
-        if (request.rebalanceTimeoutMs() >= 0) it = it.withRebalanceTimeoutMs(request.rebalanceTimeoutMs());
+        if (request.rebalanceTimeoutMs() != -1) it = it.withRebalanceTimeoutMs(request.rebalanceTimeoutMs());
         if (request.processId() != null) it = it.withProcessId(request.processId());
         if (request.userEndpoint() != null) {
             it = it.withUserEndpoint(new StreamsGroupMemberMetadataValue.Endpoint(
@@ -68,7 +68,7 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
                 .filter(each -> each != null).count();
         if (lists != 0 && lists != 3) return "Active, standby and warm-up tasks are told together, or not at all.";
         if (!joins()) return request.topology() == null ? "" : "A topology is told on joining only.";
-        if (request.rebalanceTimeoutMs() < 0) return "A member that joins has to tell its rebalance timeout.";
+        if (request.rebalanceTimeoutMs() == -1) return "A member that joins has to tell its rebalance timeout.";
         if (lists == 0 || !owned().isEmpty()) return "A member that joins has to tell that it has no tasks.";
         if (request.topology() == null) return "A member that joins has to tell its topology.";
         return request.topology().subtopologies().stream().allMatch(each -> each.sourceTopicRegex().isEmpty())
