@@ -1,15 +1,11 @@
 package moldau.broker.config;
 
 import java.util.Map;
-import java.util.Set;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 
 /// Whether a topic's settings about the remote tier fit together (KIP-405, KIP-950, KIP-1241).
 final class TieredTopicChecks {
-    /// Brokers load these from their own disks.
-    private static final Set<String> NEVER_TIERED =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", TieringSettings.METADATA_TOPIC);
     private static final long AS_RETENTION = -2;
 
     private TieredTopicChecks() {}
@@ -26,7 +22,7 @@ final class TieredTopicChecks {
                     + TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key()
                             + "=true on brokers and controllers first.";
         }
-        if (NEVER_TIERED.contains(name)) return name + " belongs to the brokers, which need all of it on their disks.";
+        if (InternalTopics.has(name)) return name + " belongs to the brokers, which need all of it on their disks.";
         if (isCompacted(topic) && !topic.get(TopicSettings.MOLDAU_REMOTE_COMPACT)) {
             return "A compacted topic is tiered only with " + TopicSettings.MOLDAU_REMOTE_COMPACT.key()
                     + "=true, since Apache Kafka could not take it over.";

@@ -12,13 +12,12 @@ import moldau.base.metrics.Readings;
 import moldau.base.metrics.RecentSum;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.InternalTopics;
 import moldau.broker.config.QuorumSettings;
-import moldau.broker.config.TieringSettings;
 import moldau.broker.connection.Asker;
 import moldau.broker.connection.Bill;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
-import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.QuotaEntity;
 import moldau.state.cluster.Sorted;
@@ -115,8 +114,8 @@ public final class ClientQuotas implements Bill.Source {
     }
 
     private static boolean createsInternalTopics(moldau.wire.message.Request question) {
-        return question instanceof CreateTopicsRequest it && it.topics().stream().allMatch(topic ->
-                CoordinatorTopics.has(topic.name()) || topic.name().equals(TieringSettings.METADATA_TOPIC));
+        return question instanceof CreateTopicsRequest it
+                && it.topics().stream().allMatch(topic -> InternalTopics.has(topic.name()));
     }
 
     /// @return null without a limit
