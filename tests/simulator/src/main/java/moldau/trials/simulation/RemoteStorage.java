@@ -1,8 +1,8 @@
 package moldau.trials.simulation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
 import moldau.base.sim.Chance;
 import moldau.broker.partition.Partition;
 import moldau.state.cluster.ClusterImage;
@@ -10,7 +10,7 @@ import moldau.state.cluster.TopicImage;
 import moldau.wire.message.CreateTopicsRequest;
 
 /// The remote storage of a cluster: the object store and its faults, the settings of tiered topics, and the promise
-/// that every closed segment gets there once the faults have ended (I72).
+/// that once the faults have ended every closed segment gets there, and those of deleted topics leave it (I72).
 final class RemoteStorage {
     private static final long DELAY_NANOS_MIN = 200_000;
     private static final int SLOWER_TIMES = 10;
@@ -20,6 +20,7 @@ final class RemoteStorage {
     private final Stage stage;
     private final Cluster cluster;
     private final ReplicaLedger replicas;
+    private final StoredObjects objects = new StoredObjects();
     private final List<SimObjectStore> stores = new ArrayList<>();
 
     RemoteStorage(Stage stage, Cluster cluster, ReplicaLedger replicas) {
@@ -28,7 +29,6 @@ final class RemoteStorage {
         this.replicas = replicas;
         long seed = stage.plan().seed();
         long delayNanos = DELAY_NANOS_MIN << new Chance(seed, "object store", 0).below(7);
-        var objects = new TreeMap<String, byte[]>();
         for (Machine each : cluster.brokers()) {
             var chance = new Chance(seed, "object store", each.id());
             stores.add(new SimObjectStore(objects, stage.reached(), chance, delayNanos));
@@ -74,8 +74,18 @@ final class RemoteStorage {
         }
     }
 
-    /// Names a partition with closed segments that are not in remote storage; empty if there is none.
+    /// Names what is still to be copied or deleted; empty if nothing is.
     String whatIsMissing(ClusterImage image) {
+        var folders = new HashSet<String>();
+        for (var entry : image.topics()) folders.add(entry.getValue().name() + '-' + entry.getValue().id());
+        for (String key : objects.keys()) {
+            boolean isLeftOver = !folders.contains(key.substring(0, key.indexOf('/'))) && !objects.isLate(key);
+            if (isLeftOver) return "I72: the topic of " + key + " is deleted, and the object is not";
+        }
+        return whatIsUncopied(image);
+    }
+
+    private String whatIsUncopied(ClusterImage image) {
         for (var entry : image.topics()) {
             TopicImage topic = entry.getValue();
             for (int i = 0; i < topic.partitionCount(); i++) {

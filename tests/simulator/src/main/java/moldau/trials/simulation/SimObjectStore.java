@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import moldau.base.sim.Chance;
 import moldau.base.sim.RemoteService;
 import moldau.log.tier.ObjectStore;
@@ -22,7 +21,7 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
         FLAKY
     }
 
-    private final Map<String, byte[]> objects;
+    private final StoredObjects objects;
     private final Reached reached;
     private final Chance chance;
     private final long typicalNanos;
@@ -30,8 +29,7 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
     private long stalledUntilNanos;
     private int timesSlower = 1;
 
-    /// @param objects by key, sorted
-    SimObjectStore(Map<String, byte[]> objects, Reached reached, Chance chance, long typicalNanos) {
+    SimObjectStore(StoredObjects objects, Reached reached, Chance chance, long typicalNanos) {
         this.objects = objects;
         this.reached = reached;
         this.chance = chance;
@@ -103,14 +101,14 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
     @Override
     public void delete(String key) {
         mayFail(Outage.DELETES);
-        if (objects.remove(key) != null) reached.saw("an object was deleted");
+        if (objects.delete(key)) reached.saw("an object was deleted");
         mayFail(Outage.DELETES);
     }
 
     @Override
     public List<String> list(String folder) {
         mayFail(Outage.READS);
-        return objects.keySet().stream()
+        return objects.keys().stream()
                 .filter(key -> key.startsWith(folder) && key.indexOf('/', folder.length()) < 0).toList();
     }
 
