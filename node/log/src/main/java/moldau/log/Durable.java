@@ -83,6 +83,12 @@ final class Durable {
         return recoveryPoint;
     }
 
+    /// Whether a flush has covered the closed segment that ends at `end`, with the snapshot of producers behind it.
+    /// The recovery point may have reached that offset before the segment was closed.
+    boolean isFlushed(long end) {
+        return end < recoveryPoint || end == recoveryPoint && !ownDirectory.is();
+    }
+
     /// Segments below were deleted.
     void startAt(long baseOffset) {
         recoveryPoint = Math.max(recoveryPoint, baseOffset);
@@ -97,6 +103,8 @@ final class Durable {
     boolean wantsFlush(long nowMs) {
         if (!log.tip.isSettled() || recoveryPoint < log.segments.active().baseOffset) return true;
         if (log.tier().isStartUnflushed()) return true;
+        boolean hasSegmentToLeave = log.settings().tiering().movesOut() && log.segments.count() > 1;
+        if (hasSegmentToLeave && !isFlushed(log.segments.active().baseOffset)) return true;
         if (recoveryPoint >= log.endOffset()) return false;
         return log.endOffset() - recoveryPoint >= log.settings().flushMessages()
             || nowMs - flushedMs >= log.settings().flushMs();

@@ -87,6 +87,7 @@ final class Opening {
         }
         clearLeftovers();
         findSegments();
+        snapshots.dropBefore(disk, segments.first().baseOffset);
         // Without them a recovery has to find the epochs of all batches, wherever it could begin.
         recoveryPoint = readEpochs() ? Math.max(0, hints.recoveryPoint()) : 0;
         boolean clean = hints.clean() && endsWell();

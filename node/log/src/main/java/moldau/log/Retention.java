@@ -109,7 +109,7 @@ final class Retention {
             boolean goes = end <= log.startOffset() || end <= log.tier().copiedEnd() && end <= log.highWatermark()
                     && tiering.isBeyondLocal(segment.ageMs(bench, nowMs), bytes);
             // Until it is flushed, its batches are the only durable record of their leader epochs and producers.
-            if (!goes || end > log.recoveryPoint()) break;
+            if (!goes || !log.durable().isFlushed(end)) break;
         }
         return count;
     }

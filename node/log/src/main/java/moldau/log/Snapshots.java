@@ -89,6 +89,12 @@ final class Snapshots {
         while (!offsets.isEmpty() && offsets.last() > offset) delete(disk, offsets.last());
     }
 
+    /// Deletes those below `offset`, where the log begins. A crash may bring one back whose segment stays deleted, and
+    /// a transaction that is open in it would never find its marker.
+    void dropBefore(Disk disk, long offset) {
+        while (!offsets.isEmpty() && offsets.first() < offset) delete(disk, offsets.first());
+    }
+
     /// Deletes those that are neither at a segment's base nor the newest.
     void prune(Disk disk, Segments segments) {
         if (offsets.size() <= 1) return;

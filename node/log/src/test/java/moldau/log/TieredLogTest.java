@@ -1,5 +1,6 @@
 package moldau.log;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.security.KeyPairGenerator;
 
 import org.junit.jupiter.api.Test;
 
+import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
 import moldau.log.tier.RemoteSegment.State;
 
@@ -400,6 +402,38 @@ final class TieredLogTest {
         log = Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs));
 
         assertEquals(Map.of(0L, 0, 1L, 4), log.tier().history());
+    }
+
+    @Test
+    void producersSurviveAPowerCutAfterTheLastSegmentHasLeftTheDisk() {
+        log.settings(TIERED.withTiering(new Tiering(true, true, false, 1, -1, 0, -1)));
+        fill();
+        nowMs += 1000;
+        Written.flush(log);
+        log.roll(nowMs);
+        for (int i = 0; i < 2; i++) tendWithoutFlush();
+        assertTrue(log.wantsFlush(nowMs));
+        // Only the names in the directory are certain to be on the disk.
+        disk.syncDirectory(log.directory());
+
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk after = disk.copy();
+            after.cutPower(new Chance(seed, "power", 0));
+            Log reopened = Written.reopened(after, log.settings(), OpeningHints.unclean(nowMs));
+            assertEquals(new Appended.OutOfOrder(30, 99), Written.append(reopened, Written.from(5, 0, 99, "x")));
+        }
+    }
+
+    @Test
+    void aSnapshotOfProducersBelowTheLogLeavesNoTransactionOpen() {
+        append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
+        ByteBuffer whileOpen = ProducerSnapshot.encode(log.producers());
+        log.truncateFully(10, nowMs);
+        Snapshots.write(disk, log.snapshots.path(1), whileOpen);
+
+        log = Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs));
+
+        assertEquals(10, log.lastStableOffset());
     }
 
     @Test
