@@ -15,6 +15,9 @@ final class FaultyStore implements ObjectStore {
     /// One call in so many fails; 0 for none.
     int oneIn;
 
+    /// What was read of the objects that hold batches.
+    long logBytesRead;
+
     FaultyStore(long seed) {
         this.chance = new java.util.Random(seed);
     }
@@ -49,6 +52,7 @@ final class FaultyStore implements ObjectStore {
         mayFail();
         byte[] all = objects.get(key);
         if (all == null) throw new AssertionError(key + " is read, and is not there");
+        if (key.endsWith(".log")) logBytesRead += Math.min(bytes, all.length - position);
         return ByteBuffer.wrap(Arrays.copyOfRange(all, (int) position, (int) Math.min(all.length, position + bytes)));
     }
 

@@ -187,6 +187,30 @@ final class TieredLogTest {
         on(3, new SegmentObjects.Form("", 150, true, false, "key", keys)).live(3, (w, read) -> assertEquals(w, read));
     }
 
+    @Test
+    void aReaderDownloadsEachByteOnceWhicheverOfItsDownloadsAheadHaveBegun() {
+        for (var form : List.of(PLAIN, new SegmentObjects.Form("", 90, true, false, null, Map.of()),
+                new SegmentObjects.Form("", 500, true, false, null, Map.of()))) {
+            TieredLogTest test = on(0, form);
+            test.log.settings(TIERED.withSegmentBytes(4000));
+            for (int i = 0; i < 100; i++) test.append("k=" + "v".repeat(1 + i * 37 % 400), Head.DEFAULT);
+            test.tend();
+            int ahead = 0;
+            for (long offset = 0; offset < test.map().end(); ) {
+                for (Runnable each : test.reader().readAhead(test.map(), offset, 3, NOW)) {
+                    if (ahead++ % 2 == 0) each.run();
+                }
+                RemoteRun run = test.reader().read(test.map(), offset, List.of());
+                for (var all = new Batches().over(run.batches()); all.next(); ) {
+                    assertEquals(offset++, all.batch().baseOffset());
+                }
+            }
+            assertTrue(ahead > 10, "downloads ahead: " + ahead);
+            assertEquals(test.store.objects.entrySet().stream().filter(each -> each.getKey().endsWith(".log"))
+                    .mapToLong(each -> each.getValue().length).sum(), test.store.logBytesRead);
+        }
+    }
+
     private static Map<String, String> table(List<String> records) {
         var table = new TreeMap<String, String>();
         for (String each : records) table.compute(each.split("=")[0], (_, _) -> each.contains("=") ? each : null);

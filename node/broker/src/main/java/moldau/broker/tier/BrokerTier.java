@@ -80,9 +80,12 @@ public final class BrokerTier {
                 settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES), world.memory().remoteStorageBytes());
         this.keyTableBytes = world.memory().compactionBytes() / 2;
         this.loopCacheBytes = cacheBytes / 2 / world.loops().count();
-        this.runBytes = Math.clamp(loopCacheBytes / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
+        int blockBytes = Math.clamp(loopCacheBytes / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
+        // A chunk that is compressed or encrypted can only be read whole.
+        boolean isPlain = !form.compresses() && form.keyId() == null;
+        this.runBytes = isPlain ? blockBytes : Math.max(blockBytes, form.chunkBytes());
         this.objects = new SegmentObjects(store, form, cacheBytes / 2);
-        this.reader = new TierReader(objects, runBytes);
+        this.reader = new TierReader(objects, blockBytes);
         this.copiers = threads(world, "copy", TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE);
         this.erasers = threads(world, "delete", TieringSettings.REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE);
         this.readers = threads(world, "read", TieringSettings.REMOTE_LOG_READER_THREADS);

@@ -24,6 +24,9 @@ final class RunCache {
     private static final long KEPT_MS = 30_000;
     private static final long FAILED_PAUSE_MS = 500;
 
+    /// With the block that it waits for, a reader has up to five requests under way.
+    private static final int BLOCKS_AHEAD = 4;
+
     private final ShardTier all;
     private final BrokerTier tier;
     private final Map<TieredPartition, Runs> partitions = new HashMap<>();
@@ -105,6 +108,7 @@ final class RunCache {
         runs.loading.add(offset);
         bytes += tier.runBytes;
         all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
+        List<Runnable> downloads = tier.reader.readAhead(map, offset, BLOCKS_AHEAD, nowMs());
         var run = new RemoteRun[1];
         tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, aborts), all.shard.loop(), failure -> {
             tier.reads.decrementAndGet();
@@ -114,6 +118,8 @@ final class RunCache {
             else arrived(of, new Held(runs, run[0], decidedEnd, nowMs()));
             of.partition.news();
         });
+        // A download that fails is repeated, and reported, by the read that needs it.
+        for (Runnable each : downloads) tier.readers.run(null, each::run, all.shard.loop(), _ -> {});
         return true;
     }
 

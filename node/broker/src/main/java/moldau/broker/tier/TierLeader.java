@@ -197,11 +197,13 @@ final class TierLeader {
         long wallMs = all.shard.wallMs();
         TierCompaction compaction = !may ? null : TierCompaction.ifDue(all.tier.reader, tiered.map(),
                 log.earliestOffset(), Math.min(log.startOffset(), log.lastStableOffset()), log.settings(), wallMs);
-        if (compaction == null || !all.tier.isCompacting.compareAndSet(false, true)) return;
+        if (compaction == null) return;
         Cleaning.Limits limits = CleanerSlots.Rules.of(all.tier.settings(), all.tier.keyTableBytes()).limits();
         List<AbortedTransaction> aborts = log.abortedTransactions(log.earliestOffset(), compaction.end());
         NavigableMap<Long, Integer> history = log.tier().history();
         var groups = new ArrayDeque<TierCompaction.Group>();
+        // Only now, because a disk that fails above would leave the whole node without compactions.
+        if (!all.tier.isCompacting.compareAndSet(false, true)) return;
         all.tier.copiers.run(null, () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)),
                 all.shard.loop(), failure -> {
                     if (failure != null) all.steps.warn("compact", tiered.id, failure);

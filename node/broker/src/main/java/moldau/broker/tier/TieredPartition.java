@@ -60,14 +60,14 @@ final class TieredPartition implements Tier {
         TierCatalog catalog = catalog();
         if (catalog == null) return null;
         Log log = partition.log();
-        boolean stands = catalog == mappedCatalog && catalog.version(id) == mappedVersion && log == mappedLog
-                && log.tier().historyVersion() == mappedHistory;
-        if (stands) return map;
+        boolean isSameHistory = log == mappedLog && log.tier().historyVersion() == mappedHistory;
+        if (isSameHistory && catalog == mappedCatalog && catalog.version(id) == mappedVersion) return map;
         mappedCatalog = catalog;
         mappedVersion = catalog.version(id);
         mappedLog = log;
         mappedHistory = log.tier().historyVersion();
-        return map = new TierMap(catalog.segments(id), log.tier().history());
+        return map = isSameHistory ? map.updated(catalog.segments(id), log.tier().history())
+                : new TierMap(catalog.segments(id), log.tier().history());
     }
 
     /// Whether the metadata makes this broker the leader, which it may not have become yet.

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/// Manifests, indexes and chunks that were read lately, up to so many bytes. For all threads.
+/// Manifests, indexes and bookmarks that were read lately, up to so many bytes. For all threads.
 final class ObjectCache {
     /// What an entry costs beside its bytes.
     private static final int ENTRY_BYTES = 512;
@@ -23,16 +23,21 @@ final class ObjectCache {
 
     /// Nobody waits for another's load: two that miss at once both load.
     <T> T get(String key, Class<T> type, Supplier<T> load, ToIntFunction<T> size) {
-        synchronized (this) {
-            Entry known = entries.get(key);
-            if (known != null) return type.cast(known.value);
-        }
+        T known = find(key, type);
+        if (known != null) return known;
         T value = load.get();
-        put(key, new Entry(value, size.applyAsInt(value) + ENTRY_BYTES));
+        put(key, value, size.applyAsInt(value));
         return value;
     }
 
-    private synchronized void put(String key, Entry entry) {
+    /// @return null if it is not here
+    synchronized <T> T find(String key, Class<T> type) {
+        Entry known = entries.get(key);
+        return known == null ? null : type.cast(known.value);
+    }
+
+    synchronized void put(String key, Object value, int size) {
+        var entry = new Entry(value, size + ENTRY_BYTES);
         Entry before = entries.put(key, entry);
         bytes += entry.bytes - (before == null ? 0 : before.bytes);
         for (Iterator<Entry> oldest = entries.values().iterator(); bytes > bytesMax; oldest.remove()) {

@@ -36,11 +36,13 @@ public final class SegmentObjects {
     private static final String LOG = ".log";
     private static final String INDEXES = ".indexes";
     private static final String MANIFEST = ".rsm-manifest";
+    private static final String BOOKMARK = "@";
     private static final int MANIFEST_BYTES_MAX = 16 << 20;
 
     private final ObjectStore store;
     private final Form form;
     private final ObjectCache cache;
+    private final ReadAhead ahead;
 
     /// How segments are written. They are read as their manifests say.
     ///
@@ -64,12 +66,24 @@ public final class SegmentObjects {
     }
 
     /// @param seal null if nothing is encrypted
-    private record Opened(SegmentManifest manifest, ChunkSeal seal) {}
+    private record Opened(SegmentManifest manifest, ChunkSeal seal) {
+        /// Blocks begin at the same positions for every reader, and no chunk lies in two of them.
+        int blockEnd(int position, int wantedBytes) {
+            int chunk = manifest.isPlain() ? 1 : manifest.chunkBytes();
+            long blockBytes = (long) Math.max(1, wantedBytes / chunk) * chunk;
+            return (int) Math.min(manifest.logBytes(), (position / blockBytes + 1) * blockBytes);
+        }
+    }
 
+    /// Where a batch begins in the log's file, and the part of it that came with the block before. Nobody changes it.
+    record Bookmark(int position, ByteBuffer fetched) {}
+
+    /// @param cacheBytes half for manifests, indexes and bookmarks, and half for blocks that are read ahead
     public SegmentObjects(ObjectStore store, Form form, long cacheBytes) {
         this.store = store;
         this.form = form;
-        this.cache = new ObjectCache(cacheBytes);
+        this.cache = new ObjectCache(cacheBytes / 2);
+        this.ahead = new ReadAhead(cacheBytes / 2);
     }
 
     private String key(RemoteSegment segment) {
@@ -227,49 +241,96 @@ public final class SegmentObjects {
         if (place == null || place.bytes() == 0) return ByteBuffer.allocate(0);
         String key = key(segment) + INDEXES;
         return cache.get(key + index, ByteBuffer.class,
-                () -> unsealed(key, opened, place.position(), place.bytes()), ByteBuffer::capacity).duplicate();
+                () -> unsealed(key, opened, stored(key, place.position(), place.bytes())), ByteBuffer::capacity)
+                .duplicate();
     }
 
-    private ByteBuffer unsealed(String key, Opened opened, long position, int bytes) {
+    private ByteBuffer stored(String key, long position, int bytes) {
         ByteBuffer stored = store.read(key, position, bytes);
         if (stored.remaining() != bytes) throw new Malformed(key + " is shorter than its manifest says");
+        return stored;
+    }
+
+    private static ByteBuffer unsealed(String key, Opened opened, ByteBuffer stored) {
         return opened.seal == null ? stored : secured(key, () -> opened.seal.open(stored));
     }
 
-    /// So many bytes of the log's file from `position` on, or up to its end. They are the caller's.
-    ByteBuffer log(RemoteSegment segment, int position, int bytesMax) {
+    /// The log's file from `position` to the end of the block in which that lies. The bytes are the caller's.
+    ///
+    /// @param wantedBytes the size of a block, as far as it can consist of whole chunks
+    /// @return no bytes at the end of the file
+    ByteBuffer log(RemoteSegment segment, int position, int wantedBytes) {
         Opened opened = open(segment);
-        SegmentManifest manifest = opened.manifest;
-        int bytes = Math.min(bytesMax, manifest.logBytes() - position);
-        if (bytes <= 0) return ByteBuffer.allocate(0);
+        if (position >= opened.manifest.logBytes()) return ByteBuffer.allocate(0);
         String key = key(segment) + LOG;
-        if (manifest.isPlain()) return unsealed(key, opened, position, bytes);
-        var all = ByteBuffer.allocate(bytes);
-        while (all.hasRemaining()) {
-            int number = (position + all.position()) / manifest.chunkBytes();
-            int within = (position + all.position()) % manifest.chunkBytes();
-            ByteBuffer chunk =
-                    cache.get(key + number, ByteBuffer.class, () -> chunk(key, opened, number), ByteBuffer::capacity);
-            all.put(chunk.slice(within, Math.min(all.remaining(), chunk.limit() - within)));
+        ByteBuffer planned = ahead.take(key + position);
+        return planned != null ? planned : block(key, opened, position, opened.blockEnd(position, wantedBytes));
+    }
+
+    /// Plans the downloads of the blocks behind the one in which `position` lies. Does no I/O.
+    ///
+    /// @return at most `countMax` downloads, each for a thread of its own
+    List<Runnable> readAhead(RemoteSegment segment, int position, int wantedBytes, int countMax, long nowMs) {
+        Opened opened = cache.find(key(segment) + MANIFEST, Opened.class);
+        if (opened == null) return List.of();
+        String key = key(segment) + LOG;
+        var downloads = new ArrayList<Runnable>();
+        int start = opened.blockEnd(position, wantedBytes);
+        for (int i = 0; i < countMax && start < opened.manifest.logBytes(); i++) {
+            int from = start;
+            int to = opened.blockEnd(from, wantedBytes);
+            Runnable download = ahead.plan(key + from, to - from, nowMs, () -> block(key, opened, from, to));
+            if (download != null) downloads.add(download);
+            start = to;
+        }
+        return downloads;
+    }
+
+    /// One request, however many chunks it is.
+    private ByteBuffer block(String key, Opened opened, int from, int to) {
+        SegmentManifest manifest = opened.manifest;
+        if (manifest.isPlain()) return stored(key, from, to - from);
+        int first = from / manifest.chunkBytes();
+        int end = Math.ceilDiv(to, manifest.chunkBytes());
+        ByteBuffer stored = stored(key, Arrays.stream(manifest.storedBytes(), 0, first).asLongStream().sum(),
+                Arrays.stream(manifest.storedBytes(), first, end).sum());
+        var all = ByteBuffer.allocate(to - from);
+        for (int number = first; number < end; number++) {
+            byte[] sealed = new byte[manifest.storedBytes()[number]];
+            stored.get(sealed);
+            ByteBuffer chunk = chunk(key, opened, number, ByteBuffer.wrap(sealed));
+            all.put(chunk.position(number == first ? from % manifest.chunkBytes() : 0));
         }
         return all.flip();
     }
 
-    private ByteBuffer chunk(String key, Opened opened, int number) {
+    private static ByteBuffer chunk(String key, Opened opened, int number, ByteBuffer stored) {
         SegmentManifest manifest = opened.manifest;
-        long position = 0;
-        for (int i = 0; i < number; i++) position += manifest.storedBytes()[i];
-        ByteBuffer chunk = unsealed(key, opened, position, manifest.storedBytes()[number]);
+        ByteBuffer chunk = unsealed(key, opened, stored);
         int bytes = Math.min(manifest.chunkBytes(), manifest.logBytes() - number * manifest.chunkBytes());
         try {
             if (manifest.isCompressed()) {
-                chunk = ByteBuffer.wrap(Zstd.decompress(Arrays.copyOf(chunk.array(), chunk.limit()), bytes));
+                byte[] packed = chunk.array();
+                chunk = ByteBuffer.wrap(Zstd.decompress(
+                        packed.length == chunk.limit() ? packed : Arrays.copyOf(packed, chunk.limit()), bytes));
             }
         } catch (ZstdException e) {
             throw new Malformed("chunk " + number + " of " + key + " is damaged: " + e.getMessage());
         }
         if (chunk.remaining() != bytes) throw new Malformed("chunk " + number + " of " + key + " has the wrong size");
         return chunk;
+    }
+
+    /// Remembers where the reader goes on who asks for `offset` next.
+    void bookmark(RemoteSegment segment, long offset, Bookmark bookmark) {
+        cache.put(key(segment) + BOOKMARK + offset, bookmark, bookmark.fetched.capacity());
+    }
+
+    /// Does no I/O.
+    ///
+    /// @return null if no reader has stopped before `offset` lately
+    Bookmark bookmark(RemoteSegment segment, long offset) {
+        return cache.find(key(segment) + BOOKMARK + offset, Bookmark.class);
     }
 
     @Override

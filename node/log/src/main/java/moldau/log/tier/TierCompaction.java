@@ -102,7 +102,8 @@ public final class TierCompaction implements AutoCloseable {
         }
         trim(pieces);
         if (pieces.stream().allMatch(TierCompaction::isClean)) {
-            throw new Malformed("one segment has more keys than log.cleaner.dedupe.buffer.size has room for");
+            throw new Malformed("one segment has more keys than the table of keys has room for: raise"
+                    + " log.cleaner.dedupe.buffer.size, and the heap to eight times that size");
         }
         sieve.rewind();
         var groups = new ArrayList<Group>();

@@ -52,7 +52,7 @@ public final class TierExpiry {
             if (goes) needless.add(each);
         }
         needless.addAll(map.superseded());
-        assert map.from(start).stream().noneMatch(each -> needless.contains(each.segment())) : "a segment in use goes";
+        assert needless.stream().noneMatch(each -> map.serves(each, start)) : "a segment that is in use would go";
         return needless.stream().limit(SEGMENTS_MAX).toList();
     }
 }

@@ -12,6 +12,7 @@ import moldau.log.AbortedTransaction;
 import moldau.log.Found;
 import moldau.log.SegmentIndexes;
 import moldau.log.tier.SegmentManifest.Index;
+import moldau.log.tier.SegmentObjects.Bookmark;
 import moldau.log.tier.TierMap.Piece;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -37,8 +38,10 @@ public final class TierReader {
     /// @param localAborts what the local log knows of aborted transactions that reach back into that piece
     public RemoteRun read(TierMap map, long offset, List<AbortedTransaction> localAborts) {
         Piece piece = map.at(offset);
-        ByteBuffer batches = new Walk(piece, offset).next();
+        var walk = new Walk(piece, offset);
+        ByteBuffer batches = walk.next();
         if (batches == null) return RemoteRun.gap(offset, piece.to(), piece.segment().epochAt(offset));
+        walk.leaveBookmark();
         long to = offset;
         boolean isTransactional = false;
         for (var all = new Batches().over(batches); all.next(); ) {
@@ -46,6 +49,17 @@ public final class TierReader {
             isTransactional |= all.batch().isTransactional();
         }
         return new RemoteRun(offset, to, batches, isTransactional ? aborted(map, offset, to, localAborts) : List.of());
+    }
+
+    /// For a reader that goes on at `offset` where its last [#read] ended: the downloads of the blocks that it needs
+    /// after the next one. Does no I/O, and is called before that read begins.
+    ///
+    /// @return at most `countMax` downloads, each for a thread of its own; none for any other reader
+    public List<Runnable> readAhead(TierMap map, long offset, int countMax, long nowMs) {
+        RemoteSegment segment = map.at(offset).segment();
+        Bookmark bookmark = objects.bookmark(segment, offset);
+        if (bookmark == null) return List.of();
+        return objects.readAhead(segment, bookmark.position() + bookmark.fetched().limit(), runBytes, countMax, nowMs);
     }
 
     /// Aborted transactions that overlap `[from, to)`, in the order of their markers. These may stand in any later
@@ -111,12 +125,16 @@ public final class TierReader {
         return true;
     }
 
-    /// The way through one piece.
+    /// The way through one piece, block by block. The beginning of a batch that a block cuts off is kept for the next
+    /// one, so that no byte is downloaded twice.
     private final class Walk {
         private final Piece piece;
         private final RemoteSegment segment;
         private final long offset;
         private int position;
+
+        /// The bytes from `position` on that are downloaded already.
+        private ByteBuffer fetched;
         private long next;
         private boolean isOver;
 
@@ -125,8 +143,18 @@ public final class TierReader {
             this.segment = piece.segment();
             this.offset = offset;
             this.next = segment.start();
-            this.position = offset <= segment.start() ? 0
+            Bookmark bookmark = objects.bookmark(segment, offset);
+            this.fetched = bookmark == null ? ByteBuffer.allocate(0) : copy(bookmark.fetched());
+            this.position = bookmark != null ? bookmark.position() : offset <= segment.start() ? 0
                     : SegmentIndexes.positionAtOrBefore(objects.index(segment, Index.OFFSETS), segment.start(), offset);
+        }
+
+        void leaveBookmark() {
+            if (!isOver && next < piece.to()) objects.bookmark(segment, next, new Bookmark(position, copy(fetched)));
+        }
+
+        private static ByteBuffer copy(ByteBuffer bytes) {
+            return ByteBuffer.allocate(bytes.limit()).put(0, bytes, 0, bytes.limit());
         }
 
         /// @return one batch or more; null at the end
@@ -147,12 +175,16 @@ public final class TierReader {
 
         /// Holds at least one whole batch.
         private ByteBuffer window() {
-            ByteBuffer window = objects.log(segment, position, runBytes);
-            int size = Batch.sizeAt(window, 0, window.limit());
-            if (size < 0 || size > segment.bytes() - position) throw new Malformed("a batch is cut off");
-            if (size > window.limit()) window = objects.log(segment, position, size);
-            if (size > window.limit()) throw new Malformed("a batch is cut off");
-            return window;
+            ByteBuffer window = fetched;
+            while (true) {
+                int size = Batch.sizeAt(window, 0, window.limit());
+                if (size > segment.bytes() - position) throw new Malformed("a batch is cut off");
+                if (size >= 0 && size <= window.limit()) return window;
+                ByteBuffer more = objects.log(segment, position + window.limit(), runBytes);
+                if (!more.hasRemaining()) throw new Malformed("a batch is cut off");
+                window = window.limit() == 0 ? more
+                        : ByteBuffer.allocate(window.limit() + more.limit()).put(window).put(more).flip();
+            }
         }
 
         private ByteBuffer wanted(ByteBuffer window) {
@@ -172,6 +204,7 @@ public final class TierReader {
                 if (segment.notes().isAdopted() && !batch.isLegacy()) batch.patchLeaderEpoch(0);
             }
             position += end;
+            fetched = window.slice(end, window.limit() - end);
             return start < 0 ? null : window.slice(start, end - start);
         }
     }

@@ -47,6 +47,27 @@ final class TierMapTest {
         return catalog.segment(ID, segment.id());
     }
 
+    @Test
+    void aMapThatIsUpdatedIsTheOneThatWouldBeBuiltAnew() {
+        var chance = new java.util.Random(1);
+        NavigableMap<Long, Integer> ours = history(0, 0, 700, 2);
+        TierMap updated = map(ours);
+        for (int step = 0; step < 300; step++) {
+            long start = chance.nextInt(5) > 0 ? updated.end() : chance.nextLong(updated.end() + 20);
+            long end = start + 1 + chance.nextInt(15);
+            switch (chance.nextInt(8)) {
+                case 0 -> begun(start, end, ours);
+                case 1 -> copied(start, end, history(0, 0, 300, 1));
+                case 2 -> catalog.segments(ID).stream().findFirst()
+                        .ifPresent(oldest -> catalog.apply(oldest.becomes(State.DELETED, 1, 0)));
+                default -> copied(start, end, ours);
+            }
+            updated = updated.updated(catalog.segments(ID), ours);
+            assertEquals(map(ours).from(0), updated.from(0));
+            assertEquals(map(ours).superseded(), updated.superseded());
+        }
+    }
+
     private TierMap map(NavigableMap<Long, Integer> history) {
         return new TierMap(catalog.segments(ID), history);
     }

@@ -19,7 +19,8 @@ enum Extension {
             Apache Kafka acknowledges a record before it is on disk, so a power failure of all replicas can lose it.
             The topic setting flush.messages=1 comes closest."""),
     DELAYED_DELIVERY("Delayed delivery in share groups", """
-            Apache Kafka delivers a record at once, even if its header names a later time."""),
+            Apache Kafka delivers a record at once, even if its header names a later time. Where very many records
+            wait, it may also deliver records again that were finished behind them."""),
     RETRY_BACKOFF("Backoff between deliveries in share groups", """
             Apache Kafka delivers a released record again at once, so the record reaches its delivery limit sooner."""),
     ORDER_BY_KEY("Order by key in share groups", """
