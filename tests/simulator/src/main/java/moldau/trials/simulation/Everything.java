@@ -29,6 +29,7 @@ final class Everything implements Witness {
     private final Pipeline pipeline;
     private final PartitionOperator operator;
     private final QuotaOperator quotas;
+    private final FinalProbes probes;
 
     Everything(Stage stage, Cluster cluster, ReplicaLedger replicas, Tended tended) {
         this.stage = stage;
@@ -41,6 +42,7 @@ final class Everything implements Witness {
         this.pipeline = new Pipeline(stage);
         this.operator = new PartitionOperator(stage, cluster, replicas, admin);
         this.quotas = new QuotaOperator(stage, cluster);
+        this.probes = new FinalProbes(stage, cluster);
     }
 
     /// A topic with small segments that keeps all its records.
@@ -116,16 +118,20 @@ final class Everything implements Witness {
         queue.quiet();
     }
 
-    /// Has all that is kept read from its beginning, most of it from remote storage.
+    /// Has all that is kept read from its beginning, most of it from remote storage, and asks the last
+    /// questions.
     void readAgain() {
         queue.readAgain();
         pipeline.readAgain();
+        quotas.stop();
+        probes.start(cluster.image());
     }
 
     /// What keeps these features from being settled; empty if nothing does.
     String whatIsMissing() {
         String missing = queue.whatIsMissing();
         if (missing.isEmpty()) missing = pipeline.whatIsMissing();
+        if (missing.isEmpty()) missing = probes.whatIsMissing();
         if (!missing.isEmpty()) return missing;
         ClusterImage image = cluster.image();
         return image == null ? "nobody leads the quorum" : storage.whatIsMissing(image);

@@ -12,7 +12,7 @@ import moldau.wire.message.Request;
 /// lifted. Meanwhile it fetches more than the quota itself, to see that brokers do throttle.
 final class QuotaOperator {
     private static final List<String> BYTE_RATES = List.of("producer_byte_rate", "consumer_byte_rate");
-    private static final String MUTATION_RATE = "controller_mutation_rate";
+    static final String MUTATION_RATE = "controller_mutation_rate";
     private static final int BYTES_PER_SECOND_MIN = 256;
     private static final int FETCH_BYTES = 4096;
     private static final short FETCH_BY_NAME = 12;
@@ -21,6 +21,7 @@ final class QuotaOperator {
     private final Cluster cluster;
     private final RetryingAdmin admin;
     private boolean isThrottling;
+    private boolean isOver;
 
     QuotaOperator(Stage stage, Cluster cluster) {
         this.stage = stage;
@@ -44,9 +45,15 @@ final class QuotaOperator {
 
     /// Lifts the quotas, and does so again whenever a request that came late has set them.
     void heal() {
+        if (isOver) return;
         ClusterImage image = cluster.image();
         if (isThrottling || image != null && !image.quotas().isEmpty()) lift();
         admin.later(this::heal);
+    }
+
+    /// Leaves the quotas to others.
+    void stop() {
+        isOver = true;
     }
 
     private void lift() {

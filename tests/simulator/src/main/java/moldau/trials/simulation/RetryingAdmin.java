@@ -1,11 +1,14 @@
 package moldau.trials.simulation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.base.Task;
+import moldau.base.settings.Settings;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
+import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
@@ -14,9 +17,10 @@ import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// An admin client that speaks the protocol itself and never crashes.
+/// An admin client that speaks the protocol itself and never crashes. Its name is its client id.
 final class RetryingAdmin {
     private static final long AGAIN_NANOS = 100_000_000L;
+    private static final long TIMEOUT_MS = 60_000;
 
     private final Stage stage;
     private final Cluster cluster;
@@ -32,7 +36,9 @@ final class RetryingAdmin {
     }
 
     void start() {
-        links = stage.links(host.boot(1));
+        var texts = Map.of("bootstrap.servers", stage.bootstrap(), "client.id", host.name(),
+                "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs());
+        links = Links.of(host.boot(1), Settings.parse(AdminSettings.TABLE, texts).orThrow(), TIMEOUT_MS);
     }
 
     Links links() {
