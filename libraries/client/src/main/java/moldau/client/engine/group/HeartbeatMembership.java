@@ -165,7 +165,9 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         short error = answer.errorCode();
         if (error != Errors.NONE) {
             failed(request, nowMs);
-            boolean mayJoinAgain = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH;
+            // When a member's session has ended, its group may be deleted, or become a classic one again.
+            boolean mayJoinAgain = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH
+                    || error == Errors.GROUP_ID_NOT_FOUND && request.memberEpoch() > JOINS;
             if (mayJoinAgain || error == Errors.FENCED_INSTANCE_ID) out(State.EXPELLED);
             if (mayJoinAgain) return Outcome.LOSE;
             return Errors.retriable(error) ? Outcome.NOTHING : Outcome.FAIL;
