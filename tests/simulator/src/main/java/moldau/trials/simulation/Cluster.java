@@ -165,6 +165,11 @@ final class Cluster {
         return new Endpoint(listener.host(), listener.port());
     }
 
+    /// The listener of the active controller, or of the first while nobody is active.
+    Endpoint controllerEndpoint() {
+        return new Endpoint(name(president() instanceof Machine active ? active.id() : 1), CONTROLLER_PORT);
+    }
+
     Machine machine(int id) {
         return machines.get(id - 1);
     }

@@ -15,7 +15,7 @@ import moldau.wire.message.ListOffsetsResponse;
 
 /// Questions whose right answer is known only in a cluster at rest, so they are asked when all else is over.
 final class FinalProbes {
-    /// Brokers call themselves so, which must not spare a client its quota.
+    /// Brokers call themselves so at the controller, which must not spare a client its quota.
     private static final String LIKE_A_BROKER = "broker-1";
     private static final double PARTITIONS_PER_SECOND = 0.001;
     /// The quota lets the first request pass, and that may happen again if the controller changes.
@@ -56,7 +56,7 @@ final class FinalProbes {
     private void createTopic() {
         var request = CreateTopicsRequest.DEFAULT
                 .withTopics(List.of(Everything.topic(stage, "over-quota" + creations, 1, List.of())));
-        admin.insist(request, CreateTopicsResponse.class, answer -> {
+        admin.insist(cluster::controllerEndpoint, request, CreateTopicsResponse.class, answer -> {
             short error = answer.topics().getFirst().errorCode();
             if (error == Errors.THROTTLING_QUOTA_EXCEEDED) unanswered.remove("I74");
             return error == Errors.THROTTLING_QUOTA_EXCEEDED || error == Errors.NONE

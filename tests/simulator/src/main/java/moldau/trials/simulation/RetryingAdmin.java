@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.Task;
 import moldau.base.settings.Settings;
@@ -58,11 +59,17 @@ final class RetryingAdmin {
 
     /// Asks one broker after the other until an answer is good, and then runs `next`.
     <A extends Response> void insist(Request request, Class<A> type, Predicate<A> isGood, Runnable next) {
+        insist(this::anyBroker, request, type, isGood, next);
+    }
+
+    /// As above, asking whom `where` names each time.
+    <A extends Response> void insist(
+            Supplier<Endpoint> where, Request request, Class<A> type, Predicate<A> isGood, Runnable next) {
         // A future would keep to itself what a bug throws, so the answer is looked at outside of it.
-        links.ask(anyBroker(), request).whenComplete((answer, failure) -> stage.universe().after(0, () -> {
+        links.ask(where.get(), request).whenComplete((answer, failure) -> stage.universe().after(0, () -> {
             stage.says(host + " heard " + (failure == null ? answer : failure));
             if (failure == null && isGood.test(type.cast(answer))) next.run();
-            else later(() -> insist(request, type, isGood, next));
+            else later(() -> insist(where, request, type, isGood, next));
         }));
     }
 
