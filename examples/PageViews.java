@@ -5,7 +5,7 @@ import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.kstream.TimeWindows;
 
-/// Views per page in windows of ten seconds, without the bots. The key of an event is the visitor, its value the page.
+/// Views per page in windows of ten seconds, without the bots. The key of a record is the visitor, its value the page.
 void main() {
     var settings = new Properties();
     settings.put("application.id", "page-views");

@@ -4,7 +4,7 @@ import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.parallel.ParallelConsumer;
 import moldau.client.producer.KafkaProducer;
 
-/// Ships the orders of all customers at once, and those of each in turn. The key is the customer, the value how many.
+/// Ships orders in parallel, but in order for each customer. The key is the customer, and the value is the quantity.
 void main() {
     Map<String, Object> cluster = Map.of("bootstrap.servers", "localhost:9092");
     var settings = new HashMap<>(cluster);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -230,13 +229,6 @@ class ParallelGroupTest {
         }
         handled.assertEachOnceInOrder(1, 2);
         assertEquals(3, committed("poison").offset());
-    }
-
-    @Test
-    void theManualShowsTheExampleThatIsInTheFolder() throws Exception {
-        String program = Files.readString(Path.of("../../examples/ParallelOrders.java"));
-        assertTrue(Files.readString(Path.of("../../docs/develop/parallel-consumer.md"))
-                .contains("```java\n" + program + "```\n"));
     }
 
     /// Prints each record that it has done. In its first life key 0 fails, which holds the committed offset at 0.

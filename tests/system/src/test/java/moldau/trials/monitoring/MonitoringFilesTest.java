@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The manual's list of metrics, the boards and the rules are what the code makes of them. With
-/// `-Dmonitoring.write=true` they are written anew.
+/// `-Ddocs.write=true` they are written anew.
 class MonitoringFilesTest {
     static final Path FILES = Path.of("../../docs/monitoring");
     private static final Path MANUAL = Path.of("../../docs/reference/metrics.md");
-    private static final boolean WRITES = Boolean.getBoolean("monitoring.write");
-    private static final String REMEDY = "out of date: .ci/test system MonitoringFilesTest -Dmonitoring.write=true";
+    private static final boolean WRITES = Boolean.getBoolean("docs.write");
+    private static final String REMEDY = "out of date: run .ci/write-docs";
 
     @Test
     void theManualHasEachMetricOfTheCodeWithItsMeaningAndNoOther(@TempDir Path data) throws Exception {

@@ -1,0 +1,102 @@
+package moldau.trials.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The manual stays short, connected and searchable.
+class ManualTest {
+    /// About five minutes of reading.
+    private static final int WORDS_PER_PAGE = 1000;
+    private static final int WORDS_OF_ALL_GUIDES = 20_000;
+    private static final int WORDS_OF_README = 700;
+
+    private static final List<Page> GUIDES = Page.below("docs/get-started", "docs/develop", "docs/operate");
+
+    @Test
+    void eachGuideIsReadInFiveMinutes() {
+        assertEquals(List.of(), GUIDES.stream().filter(page -> page.words() > WORDS_PER_PAGE)
+                .map(page -> page.name() + ": " + page.words() + " words").toList(), "move details to docs/reference");
+    }
+
+    @Test
+    void theGuidesTogetherAndTheReadmeStayShort() {
+        int words = GUIDES.stream().mapToInt(Page::words).sum();
+
+        assertTrue(words <= WORDS_OF_ALL_GUIDES, words + " words in the guides");
+        assertTrue(Page.of("README.md").words() <= WORDS_OF_README, "the README is too long");
+    }
+
+    @Test
+    void everyLinkLeadsToAFileAndAHeadingThatExist() {
+        var broken = new ArrayList<String>();
+        for (Page page : Page.below("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs", "core", "node",
+                "libraries", "tools", "tests")) {
+            for (String link : page.links()) {
+                if (!link.matches("https?://.*") && !resolves(page, link)) broken.add(page.name() + ": " + link);
+            }
+        }
+
+        assertEquals(List.of(), broken);
+    }
+
+    private static boolean resolves(Page from, String link) {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? from.file() : from.file().resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || Page.of(target.toString()).anchors().contains(parts[1]));
+    }
+
+    @Test
+    void theIndexLinksToEveryPageOrToItsDirectory() {
+        Page index = Page.of("docs/README.md");
+        List<Path> linked = index.links().stream().map(link -> index.file().resolveSibling(link)).toList();
+
+        assertEquals(List.of("docs/README.md"), Page.below("docs").stream()
+                .filter(page -> !linked.contains(page.file()) && !linked.contains(page.file().getParent()))
+                .map(Page::name).toList());
+    }
+
+    @Test
+    void theTermsThatKafkaUsersSearchForAreInHeadings() {
+        String headings = String.join("\n", GUIDES.stream().flatMap(page -> page.headings().stream()).toList())
+                .toLowerCase(Locale.ROOT);
+
+        assertEquals(List.of(), Stream.of("acl", "authorization", "authentication", "mtls", "corruption", "dashboard",
+                "decommission", "consumer lag", "interactive queries", "troubleshooting", "quickstart", "kubernetes")
+                .filter(term -> !headings.contains(term)).toList());
+    }
+
+    /// A guide that names a setting which the code has lost would send its reader to a warning.
+    @Test
+    void everySettingOfOursThatAGuideNamesExists() {
+        String reference = String.join("", SettingsPages.all().values());
+        Pattern setting = Pattern.compile("(?m)(?<=^|[`, ])moldau(\\.[a-z]+)+(?=[`=])");
+
+        assertEquals(List.of(), GUIDES.stream()
+                .flatMap(page -> setting.matcher(page.text()).results().map(MatchResult::group))
+                .filter(key -> !reference.contains("| `" + key + "` |"))
+                .filter(key -> !key.startsWith("moldau.client.")).toList());
+    }
+
+    @Test
+    void theProgramsOfTheGuidesAreThoseInTheExamplesDirectory() throws IOException {
+        for (var each : Map.of("PageViews", "streams", "ParallelOrders", "parallel-consumer",
+                "OrderProducer", "java-clients", "OrderConsumer", "java-clients").entrySet()) {
+            String program = Files.readString(Page.ROOT.resolve("examples/" + each.getKey() + ".java"));
+            Page page = Page.of("docs/develop/" + each.getValue() + ".md");
+
+            assertTrue(page.blocks().contains(new Page.Block("java", program)), each.toString());
+        }
+    }
+}
