@@ -145,6 +145,27 @@ class OwnClientsTest {
     }
 
     @Test
+    void aPausedPartitionMovesToTheSuccessorWithTheOthers() throws Exception {
+        var paused = new TopicPartition("two", 1);
+        var running = new TopicPartition("two", 0);
+        try (var consumer = consumer("classic"); var admin = Admin.create(settings())) {
+            consumer.assign(List.of(running, paused));
+            for (int round = 0; round < 2; round++) {
+                if (round == 1) admin.deleteTopics(List.of("two")).all().get();
+                node.createTopic("two", 2);
+                try (var producer = producer()) {
+                    for (int i = 0; i < 2; i++) producer.send(new ProducerRecord<>("two", i, "k", "v"));
+                }
+                read(consumer, 2 - round);
+                consumer.pause(List.of(paused));
+            }
+            consumer.commitSync();
+            assertEquals(1, consumer.committed(Set.of(running)).get(running).offset());
+            assertEquals(0, consumer.position(paused));
+        }
+    }
+
+    @Test
     void theFirstOffsetsOfAPendingTransactionAreWaitedFor() throws Exception {
         try (var producer = producer("transactional.id", "x"); var consumer = consumer("classic");
                 var admin = Admin.create(settings())) {

@@ -82,8 +82,8 @@ public final class ClientFailure {
         }
     }
 
-    /// A world that was lent outlives the client.
+    /// A world that was lent outlives the client. If it has failed, threads may still wait to be released.
     void close() {
-        if (world != null) world.forget(release);
+        if (world != null && !hasHappened()) world.forget(release);
     }
 }

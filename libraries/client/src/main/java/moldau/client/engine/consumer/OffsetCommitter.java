@@ -303,8 +303,8 @@ public final class OffsetCommitter {
         return id.toString();
     }
 
-    /// A coordinator may only not have heard of a new topic yet. A commit by id can wait until the cluster's metadata
-    /// says which it is. A commit by name cannot, because the next try could reach a later topic of that name.
+    /// A coordinator that does not know a topic may be behind with its metadata. A commit by id is repeated until the
+    /// topic is known to be gone. A commit by name is not, because the next try could reach a later topic of that name.
     private boolean isTopicGone(Commit commit, String topic, boolean wasByName, short error) {
         Uuid id = commit.topicIds.get(topic);
         if (id == null) return false;

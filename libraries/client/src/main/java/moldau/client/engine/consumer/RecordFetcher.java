@@ -327,12 +327,21 @@ public final class RecordFetcher {
         int index = reading.partition.partition();
         Leaders.Topic topic = leaders.topic(name);
         if (topic == null || topic.leader(index) == Leaders.NOBODY) return topic;
-        if (reading.isInPredecessorOf(topic.id())) beginAgain(reading);
+        if (reading.isInPredecessorOf(topic.id())) moveToSuccessor(topic);
         int least = reading.leastEpochIn(topic.id());
         int epoch = topic.epochs()[index];
         if (epoch == ReadPosition.NO_EPOCH || epoch >= least) return topic;
         leaders.seen(reading.partition, least);
         return null;
+    }
+
+    /// Paused partitions move too, because one commit names one id for all partitions of a topic.
+    private void moveToSuccessor(Leaders.Topic topic) {
+        for (ReadPosition each : readings.values()) {
+            if (!each.partition.topic().equals(topic.name())) continue;
+            if (each.isInPredecessorOf(topic.id())) beginAgain(each);
+            each.leastEpochIn(topic.id());
+        }
     }
 
     /// The topic was deleted and created again while it was read. All its records are newer than the position, so
