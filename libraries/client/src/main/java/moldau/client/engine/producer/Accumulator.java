@@ -87,6 +87,7 @@ final class Accumulator {
         for (var ofTopic : lanes.values()) {
             for (BatchQueue lane : ofTopic.values()) {
                 lane.nextSequence = 0;
+                lane.writtenEnd = 0;
                 lane.isBegun = false;
                 for (ProducerBatch batch : lane.ready) {
                     batch.sequence = Batch.NO_SEQUENCE;

@@ -21,6 +21,8 @@ final class BatchQueue {
     final ArrayDeque<ProducerBatch> ready = new ArrayDeque<>();
     int underWay;
     int nextSequence;
+    /// The sequence behind the last batch that a broker has said it wrote.
+    int writtenEnd;
     /// A broker has said that it wrote a batch of the producer id that sequences are counted for.
     boolean isBegun;
     /// A batch was refused as too large, so none grows beyond `batch.size` again.

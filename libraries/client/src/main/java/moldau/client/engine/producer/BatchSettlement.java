@@ -2,6 +2,7 @@ package moldau.client.engine.producer;
 
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.batch.Sequence;
 
 /// What follows from a broker's answer for one batch: it is over, or goes again, whole or in halves. Guarded by the
 /// [Accumulator]'s monitor.
@@ -26,6 +27,7 @@ final class BatchSettlement {
         ProducerBatch batch = outcome.batch();
         if (outcome.failure() == null) {
             batch.lane.isBegun |= batch.hasSequence();
+            if (batch.hasSequence()) batch.lane.writtenEnd = Sequence.plus(batch.sequence, batch.count());
             return true;
         }
         if (isTooLarge(outcome.error()) && batch.count() > 1) {
@@ -37,6 +39,7 @@ final class BatchSettlement {
                 || outcome.error() == Errors.UNKNOWN_PRODUCER_ID;
         boolean again = isOutOfOrder ? mayFindItsPlace(outcome) : Errors.retriable(outcome.error());
         batch.failure = outcome.failure();
+        if (isOutOfOrder || isOfUnknownTopic(outcome.error())) batch.triesUnwritten++;
         long nowNanos = links.nowNanos();
         boolean isLate = batch.bornNanos + limits.deliveryNanos() - nowNanos <= 0;
         if (!again || isLate || batch.tries > limits.retries()) return true;
@@ -50,15 +53,22 @@ final class BatchSettlement {
     private boolean mayFindItsPlace(BatchOutcome outcome) {
         ProducerBatch batch = outcome.batch();
         boolean first = batch.lane.ready.isEmpty() || batch.lane.ready.peekFirst().tries == 0;
-        boolean loses = first && batch.lane.underWay == 0;
+        boolean isUnwritten = batch.triesUnwritten == batch.tries - 1;
+        // All before it are written, so the batches that wait or are under way are later ones, and cannot help.
+        boolean isNext = isUnwritten && batch.sequence == batch.lane.writtenEnd;
+        boolean loses = isNext || first && batch.lane.underWay == 0;
         // An earlier try may have written it: a broker that started anew knows a producer's last batch
         // alone, and takes older ones for out of order. With a new number it would be there twice.
-        boolean mayBeThere = batch.tries > 1 && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+        boolean mayBeThere = !isUnwritten && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
         if (!mayBeThere) batch.isUncertain = false;
         if (loses && !mayBeThere) identity.lose();
         // A number that was lost cannot be made good within a transaction.
         return limits.idempotent() && !(loses && mayBeThere)
                 && (limits.transactionalId() == null || !identity.isLost());
+    }
+
+    private static boolean isOfUnknownTopic(short error) {
+        return error == Errors.UNKNOWN_TOPIC_ID || error == Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     /// The topic or its segments take less than `batch.size`: nothing of the batch was written.

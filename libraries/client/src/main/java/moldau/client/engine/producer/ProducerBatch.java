@@ -45,6 +45,8 @@ final class ProducerBatch {
     /// It was sent under its number, and nobody said that it was not written: under another number
     /// it might be written twice.
     boolean isUncertain;
+    /// How many of its tries a broker has refused before writing anything.
+    int triesUnwritten;
     long notBeforeNanos;
     /// Why it was not written when it was last tried; null if nobody has said no.
     RuntimeException failure;
