@@ -90,6 +90,17 @@ def administer(admin: AdminClient) -> None:
     only(admin.delete_topics([BILLS]))
 
 
+def outlive_topic(admin: AdminClient) -> None:
+    producer = Producer(BROKER | {"enable.idempotence": True, "topic.metadata.refresh.fast.interval.ms": 20})
+    offsets = []
+    for _ in range(2):
+        only(admin.create_topics([NewTopic("created-again", 1)]))
+        producer.produce("created-again", "v", on_delivery=lambda error, sent: offsets.append(error or sent.offset()))
+        producer.flush(SECONDS)
+        only(admin.delete_topics(["created-again"]))
+    print("offsets in a topic that is created again:", *offsets)
+
+
 def list_topics(admin: AdminClient) -> None:
     print("topics:", *sorted(name for name in admin.list_topics(timeout=SECONDS).topics if "confluent" in name))
 
@@ -104,6 +115,7 @@ def main() -> None:
     read_by_pattern(admin, "consumer")
     transact(admin)
     administer(admin)
+    outlive_topic(admin)
     list_topics(admin)
 
 

@@ -15,6 +15,7 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.api.BrokerApis;
 import moldau.broker.api.FeatureView;
+import moldau.broker.api.FirstBatches;
 import moldau.broker.api.Local;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.api.TopicAutoCreation;
@@ -74,6 +75,7 @@ final class BrokerSide {
     private final List<DataDirectory> directories;
     private final DataDirectories dirs;
     private final Throttles throttles;
+    private final FirstBatches firstBatches;
     private final Failures failures;
     private final Shards shards;
     private final LogOpener opener;
@@ -115,6 +117,7 @@ final class BrokerSide {
         dirs.cordon(node.settings().get(BrokerSettings.CORDONED_LOG_DIRS));
         this.failures = failures;
         Settings settings = node.settings();
+        this.firstBatches = new FirstBatches(world.clock());
         this.throttles = Throttles.of(world.clock(),
                 settings.get(ReplicationSettings.REPLICATION_QUOTA_WINDOW_NUM),
                 settings.get(ReplicationSettings.REPLICATION_QUOTA_WINDOW_SIZE_SECONDS),
@@ -148,7 +151,7 @@ final class BrokerSide {
             each.answer(BrokerApis.table(new BrokerApis.Parts(
                     node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                     needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds)),
+                    world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches)),
                     admission, needs.quotas());
         }
     }
@@ -187,6 +190,7 @@ final class BrokerSide {
             @Override
             public void applied(ClusterDelta delta) {
                 for (TopicImage each : delta.deletedTopics()) {
+                    firstBatches.deleted(each.name());
                     if (delta.after().topic(each.name()) == null) shards.at(index).traffic().forget(each.name());
                 }
                 Configs configs = loops.get(index).local().configs();

@@ -85,20 +85,15 @@ public final class Producers {
 
     /// Whether a leader may append `batch`, which has a producer id.
     ///
-    /// @param offset that the batch would get
     /// @return null if so, else why not
     /// @throws Malformed if a marker's record is not well-formed
-    Appended check(Batch batch, Origin origin, long offset) {
+    Appended check(Batch batch, Origin origin) {
         Producer producer = find(batch.producerId());
         if (batch.isControl()) {
             EndMarker marker = marker(batch);
             return marker == null ? null : checkMarker(producer, marker, batch);
         }
-        if (producer == null) {
-            // An unknown producer may have been forgotten, but not by a log that has never had a record.
-            boolean overtakes = origin == Origin.CLIENT && offset == 0 && batch.baseSequence() != 0;
-            return overtakes ? new Appended.OutOfOrder(0, batch.baseSequence()) : null;
-        }
+        if (producer == null) return null;
         if (origin == Origin.CLIENT) {
             Appended.Duplicate repeated = producer.repeated(batch);
             if (repeated != null) return repeated;

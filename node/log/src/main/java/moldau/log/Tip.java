@@ -102,7 +102,7 @@ final class Tip {
         Batches batches = log.bench().batches.over(buffer);
         batches.next();
         if (origin != Origin.QUORUM && batches.batch().hasProducerId()) {
-            Appended refused = log.producers().check(batches.batch(), origin, nextOffset);
+            Appended refused = log.producers().check(batches.batch(), origin);
             if (refused != null) return refused;
         }
         at.appendTimeMs = log.settings().appendTime() && origin != Origin.QUORUM ? nowMs : -1;

@@ -42,24 +42,7 @@ final class ProducersTest {
     }
 
     @Test
-    void aLogThatNeverHadARecordTakesOnlyTheFirstBatchOfAProducer() {
-        assertEquals(new Appended.OutOfOrder(0, 16), append(log, from(9, 0, 16, "second")));
-        assertEquals(new Appended.OutOfOrder(0, 1), append(log, transactional(8, 2, 1, "second")));
-
-        assertInstanceOf(Appended.At.class, append(log, from(9, 0, 0, "first")));
-    }
-
-    @Test
-    void aLogThatWasEmptiedTakesAnySequence() {
-        append(log, "deleted");
-        log.truncateFully(1, NOW);
-
-        assertInstanceOf(Appended.At.class, append(log, from(9, 0, 16, "goes on")));
-    }
-
-    @Test
     void sequencesMustContinue() {
-        append(log, "of another");
         append(log, from(9, 0, 5, "any first sequence is taken"));
 
         assertEquals(new Appended.OutOfOrder(6, 7), append(log, from(9, 0, 7, "x")));
@@ -68,7 +51,6 @@ final class ProducersTest {
 
     @Test
     void sequencesWrapToZero() {
-        append(log, "of another");
         append(log, from(9, 0, Integer.MAX_VALUE - 1, "a", "b"));
 
         assertInstanceOf(Appended.At.class, append(log, from(9, 0, 0, "c")));
@@ -78,7 +60,6 @@ final class ProducersTest {
 
     @Test
     void aNewEpochStartsAtZeroAndFencesTheOld() {
-        append(log, "of another");
         append(log, from(9, 3, 7, "a"));
 
         assertEquals(new Appended.OutOfOrder(0, 8), append(log, from(9, 4, 8, "x")));

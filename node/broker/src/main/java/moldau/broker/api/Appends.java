@@ -147,7 +147,8 @@ final class Appends {
     private static boolean overtakes(Producing.Part part, Partition partition, ByteBuffer batch) {
         ProducerStamp stamp = part.stamp();
         if (stamp.sequence() <= 0 || partition.log().producers().epoch(stamp.producerId()) >= 0) return false;
-        return part.version() >= JOINS_SINCE && Batch.beginsTransactional(batch) || part.isFirstBatchAwaited();
+        return part.version() >= JOINS_SINCE && Batch.beginsTransactional(batch)
+                || part.isFirstBatchAwaited(partition.log().endOffset() == 0);
     }
 
     private void outcome(Producing.Part part, Partition partition, Appended outcome, int bytes) {

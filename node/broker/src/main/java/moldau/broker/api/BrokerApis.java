@@ -36,7 +36,7 @@ public final class BrokerApis {
             int nodeId, String clusterId, Settings settings, Shards shards, List<Local> locals,
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
-            NodePlugins plugins, SchemaIds schemaIds) {
+            NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -50,7 +50,7 @@ public final class BrokerApis {
         Function<Loop, ClusterImage> images = loop -> shards.on(loop).image();
         table.put(Api.PRODUCE, new Produce(
                 shards, new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                parts.schemaIds()));
+                parts.schemaIds(), parts.firstBatches()));
         table.put(Api.FETCH, new Fetch(shards, parts.random(),
                 parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                 new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),

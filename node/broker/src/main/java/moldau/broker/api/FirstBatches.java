@@ -1,20 +1,21 @@
 package moldau.broker.api;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import moldau.base.Clock;
 import moldau.state.cluster.TopicNames;
 import moldau.wire.Uuid;
 import moldau.wire.batch.ProducerStamp;
 import moldau.wire.message.ProduceRequest;
 
-/// Remembers the producers whose first batch for a partition was refused for a passing reason, and will come again.
+/// Knows when a producer's first batch for a partition must still be missing, so that no later one overtakes it.
 ///
 /// A log takes any sequence from a producer that it does not know, because it may have forgotten the producer. If it
 /// took the second batch while the first waits for its retry, the first could never be written. One instance serves
 /// all event loops: a batch may be refused on its connection's loop before the partition's loop has seen it.
-final class FirstBatches {
-    /// Beyond this many, the oldest refusal is forgotten.
-    static final int REFUSALS_MAX = 10_000;
+public final class FirstBatches {
+    /// Beyond this many, the oldest refusal or deleted topic is forgotten.
+    static final int REMEMBERED_MAX = 10_000;
     /// The default of `delivery.timeout.ms`, after which a producer gives up a batch.
     static final long KEPT_NANOS = 120_000_000_000L;
 
@@ -27,9 +28,26 @@ final class FirstBatches {
 
     private final Clock clock;
     private final LinkedHashMap<Key, Long> refusedNanos = new LinkedHashMap<>();
+    private final LinkedHashSet<String> deletedTopics = new LinkedHashSet<>();
 
-    FirstBatches(Clock clock) {
+    public FirstBatches(Clock clock) {
         this.clock = clock;
+    }
+
+    /// Notes that the cluster has deleted a topic.
+    public void deleted(String topic) {
+        synchronized (deletedTopics) {
+            deletedTopics.addLast(topic);
+            if (deletedTopics.size() > REMEMBERED_MAX) deletedTopics.removeFirst();
+        }
+    }
+
+    /// Whether a topic of this name existed before. Its producers go on counting in the new topic, and librdkafka's
+    /// fail for good if they are refused for that.
+    boolean isCreatedAgain(String topic) {
+        synchronized (deletedTopics) {
+            return deletedTopics.contains(topic);
+        }
     }
 
     /// Notes that a batch was refused with an error after which producers retry.
@@ -37,7 +55,7 @@ final class FirstBatches {
         if (stamp.sequence() != 0 || topic.name().length() > TopicNames.LENGTH_MAX) return;
         synchronized (refusedNanos) {
             refusedNanos.putLast(new Key(topic, partition, stamp), clock.nowNanos());
-            if (refusedNanos.size() > REFUSALS_MAX) refusedNanos.pollFirstEntry();
+            if (refusedNanos.size() > REMEMBERED_MAX) refusedNanos.pollFirstEntry();
         }
     }
 

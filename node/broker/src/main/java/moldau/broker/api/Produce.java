@@ -26,10 +26,11 @@ public final class Produce implements Handler {
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
-    Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds) {
+    Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds,
+            FirstBatches firstBatches) {
         this.shards = shards;
         this.answers = answers;
-        this.firstBatches = new FirstBatches(shards.at(0).clock());
+        this.firstBatches = firstBatches;
         this.appends = new Appends[shards.count()];
         for (int i = 0; i < appends.length; i++) {
             appends[i] = new Appends(shards.at(i), participations[i], schemaIds);

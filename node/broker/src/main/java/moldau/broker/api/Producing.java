@@ -147,9 +147,12 @@ final class Producing {
             return stamp;
         }
 
-        /// Whether the first batch of this one's producer was refused, and is still to come again.
-        boolean isFirstBatchAwaited() {
-            return firstBatches.isAwaited(asked, index, stamp);
+        /// Whether this batch's producer, which the log does not know, has yet to write its first batch.
+        ///
+        /// @param isLogNew the log has never had a record, so it cannot have forgotten the producer
+        boolean isFirstBatchAwaited(boolean isLogNew) {
+            return isLogNew && !firstBatches.isCreatedAgain(topic.name())
+                    || firstBatches.isAwaited(asked, index, stamp);
         }
 
         int index() {

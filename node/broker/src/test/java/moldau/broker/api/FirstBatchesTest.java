@@ -42,7 +42,7 @@ class FirstBatchesTest {
 
     @Test
     void refusalsAreForgottenByAgeAndByNumber() {
-        for (int id = 0; id <= FirstBatches.REFUSALS_MAX; id++) batches.refused(ORDERS, 0, stamp(id, 0, 0));
+        for (int id = 0; id <= FirstBatches.REMEMBERED_MAX; id++) batches.refused(ORDERS, 0, stamp(id, 0, 0));
 
         assertFalse(batches.isAwaited(ORDERS, 0, stamp(0, 0, 1)));
         assertTrue(batches.isAwaited(ORDERS, 0, stamp(1, 0, 1)));

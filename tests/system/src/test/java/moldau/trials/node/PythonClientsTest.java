@@ -52,6 +52,7 @@ class PythonClientsTest {
                 admin: retention 123456789 partitions 3 brokers 1
                 records deleted below: 1
                 groups left: confluent-consumer
+                offsets in a topic that is created again: 0 0
                 topics: confluent-orders
                 """, run("MOLDAU_CONFLUENT_PYTHON", "confluent_tour.py"));
     }
