@@ -9,8 +9,8 @@ import moldau.state.Machine;
 public final class Acquisition {
     /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
     private static final long WAIT_MS_MAX = 3_600_000;
-    /// How long reading pauses at a record for whose key there is no memory.
-    private static final long PAUSE_MS = 1_000;
+    /// A due record for whose key there is no memory is tried again after so long.
+    private static final long NO_MEMORY_MS = 1_000;
     /// The [Backlog] gets one due time for so many offsets in a row.
     private static final int STRETCH = 256;
     /// After so many records the event loop has to serve others.
@@ -184,10 +184,15 @@ public final class Acquisition {
             return partition.isHeldOutOfOrder(offset) ? STOP : Machine.NEVER;
         }
         boolean isKeyed = key != RecordTraits.NO_KEY;
-        if (run == null && isKeyed && !backlog.keys().knows(key) && !mayLearnKeyOf(record)) return STOP;
+        long dueMs = record.dueInMs() <= 0 ? OffsetRun.AT_ONCE : nowMs + Math.min(record.dueInMs(), WAIT_MS_MAX);
+        if (run == null && isKeyed && !backlog.keys().knows(key) && !mayLearnKeyOf(record, readFrom)) {
+            backlog.keys().leaveOut(offset);
+            if (dueMs != OffsetRun.AT_ONCE) return dueMs;
+            partition.reached(QueueLimit.MEMORY);
+            return nowMs + NO_MEMORY_MS;
+        }
         boolean hasTurn = !isKeyed || backlog.keys().meet(key, offset, readFrom);
         boolean isGivenUp = record.isExpired() && (hasTurn || backlog.keys().mayGiveUpEarly(key));
-        long dueMs = record.dueInMs() <= 0 ? OffsetRun.AT_ONCE : nowMs + Math.min(record.dueInMs(), WAIT_MS_MAX);
         if (run != null) {
             considerAgain(offset, hasTurn ? key : RecordTraits.NO_KEY, hasTurn, isGivenUp, dueMs);
             return Machine.NEVER;
@@ -212,16 +217,14 @@ public final class Acquisition {
         else if (hasTurn && run.dueMs == OffsetRun.AT_ONCE) takeAgain(run, offset);
     }
 
-    /// Without memory, a new key is taken in only if its record leaves at once.
-    private boolean mayLearnKeyOf(RecordTraits record) {
+    /// The key of a record that is not due is kept only to save a search. Without memory, the key of a due record is
+    /// kept only if that record leaves at once.
+    private boolean mayLearnKeyOf(RecordTraits record, long readFrom) {
         long offset = record.offset();
-        if (offset == partition.start() || partition.mayGrow()) return true;
-        if (record.dueInMs() <= 0 && !partition.isFull(offset, rules) && partition.mayFinish(offset, offset)) {
-            return true;
-        }
-        partition.reached(QueueLimit.MEMORY);
-        backlog.pause(nowMs + PAUSE_MS);
-        return false;
+        boolean isFirstOfKey = backlog.keys().knowsAllBefore(readFrom);
+        if (record.dueInMs() > 0) return isFirstOfKey && partition.hasPlentyOfMemory();
+        return partition.mayGrow()
+                || isFirstOfKey && !partition.isFull(offset, rules) && partition.mayFinish(offset, offset);
     }
 
     private void takeAgain(OffsetRun run, long last) {

@@ -1,7 +1,5 @@
 package moldau.state.share;
 
-import moldau.state.Machine;
-
 /// The records of a share partition that wait in the log for their time or behind their key, and where the log is
 /// to be read next. Nothing is kept for a single waiting record, and nothing of this is stored: a new leader reads
 /// the unfinished records once and so builds it again.
@@ -20,7 +18,6 @@ final class Backlog {
     private long frontier;
     /// The latest time that this has been told.
     private long nowMs;
-    private long pausedUntilMs = Long.MIN_VALUE;
     private long sweepFrom;
     private boolean isFrontiersTurn;
 
@@ -48,21 +45,6 @@ final class Backlog {
         return frontier;
     }
 
-    /// Whether the frontier may be read, as far as [#pause] is concerned.
-    boolean isPaused() {
-        return nowMs < pausedUntilMs;
-    }
-
-    /// The record at the frontier cannot be taken in now. It is tried again at that time, or after the next write.
-    void pause(long untilMs) {
-        pausedUntilMs = untilMs;
-    }
-
-    void written() {
-        keys.written();
-        pausedUntilMs = Long.MIN_VALUE;
-    }
-
     /// The first offset from `from` on that may be due; [OffsetSet#NO_MORE] if there is none.
     long nextDue(long from) {
         return due.next(from, nowMs, finished);
@@ -84,7 +66,7 @@ final class Backlog {
     void examined(long from, long to, long earliestMs, boolean mayGrow) {
         assert from <= frontier : from + " > " + frontier;
         frontier = finished.nextAbsent(Math.max(frontier, to));
-        keys.searched(from, to, frontier);
+        keys.read(from, to, frontier);
         due.set(from, to, earliestMs);
         due.coarsen(finished, mayGrow);
     }
@@ -98,10 +80,11 @@ final class Backlog {
     void movedOn(long start) {
         frontier = finished.nextAbsent(Math.max(frontier, start));
         due.removeBelow(start);
+        keys.movedOn(from -> finished.nextAbsent(Math.max(from, start)));
     }
 
     long nextDeadlineMs() {
-        return Math.min(due.nextDueMs(nowMs), isPaused() ? pausedUntilMs : Machine.NEVER);
+        return due.nextDueMs(nowMs);
     }
 
     /// Whether the next fetch is to read new records first. Each call takes a turn.

@@ -1,11 +1,14 @@
 package moldau.state.share;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 
 /// Which record of each key has its turn. The records behind it cost no memory: when the turn ends, the log is
 /// searched for the next one.
@@ -17,6 +20,9 @@ import java.util.function.LongPredicate;
 ///
 /// A turn ends only when the share coordinator has stored that the record is finished. Before that, a crash would
 /// bring the record back behind its successor.
+///
+/// When memory is short, the key of a record that waits for its time is not kept either: the record is *left out*. A
+/// key that is not known may then have such a record, so it is searched for before any of its records has the turn.
 final class KeyOrder {
     /// In place of the first offset of a key that is searched for.
     private static final long SEARCHED = -2;
@@ -32,6 +38,11 @@ final class KeyOrder {
     /// By the offset that each has come to. Searches that meet go on as one.
     private final TreeMap<Long, Search> searches = new TreeMap<>();
     private Map<Long, Search> searchOfKey = new HashMap<>();
+    /// No record before this offset is left out.
+    private long leftOutFrom = OffsetSet.NO_MORE;
+    /// Of the stretch that is being read: the first record that was left out, and the keys to search for afterwards.
+    private long firstLeftOut = OffsetSet.NO_MORE;
+    private final List<Long> doubtful = new ArrayList<>();
 
     /// Keys that have no unfinished record before `from`.
     private static final class Search {
@@ -43,14 +54,31 @@ final class KeyOrder {
         return table.first(key) != KeyTable.ABSENT;
     }
 
-    /// Learns of an unfinished record. Records are met for the first time in the order of their offsets.
+    /// Whether a key that is not known is sure to have no record before the one that is being read.
     ///
-    /// @param readFrom all unfinished records from this offset up to `offset` have just been met
+    /// @param readFrom all unfinished records from this offset up to that record have just been met or left out
+    boolean knowsAllBefore(long readFrom) {
+        return readFrom <= leftOutFrom && firstLeftOut == OffsetSet.NO_MORE;
+    }
+
+    /// Keeps nothing of a record whose key is not known. The caller sees to it that the record is read again.
+    void leaveOut(long offset) {
+        firstLeftOut = Math.min(firstLeftOut, offset);
+    }
+
+    /// Learns of an unfinished record.
+    ///
+    /// @param readFrom see [#knowsAllBefore]
     /// @return whether the record has its turn
     boolean meet(long key, long offset, long readFrom) {
         long first = table.first(key);
         long last = first == KeyTable.ABSENT ? offset : Math.max(offset, table.last(key));
-        if (first == KeyTable.ABSENT || first == SEARCHED && endsSearch(key, offset, readFrom)) first = offset;
+        if (first == KeyTable.ABSENT && !knowsAllBefore(readFrom)) {
+            doubtful.add(key);
+            first = SEARCHED;
+        } else if (first == KeyTable.ABSENT || first == SEARCHED && endsSearch(key, offset, readFrom)) {
+            first = offset;
+        }
         assert first <= offset : offset + " comes before the first record of its key, " + first;
         table.put(key, first, last);
         return first == offset;
@@ -58,7 +86,7 @@ final class KeyOrder {
 
     private boolean endsSearch(long key, long offset, long readFrom) {
         Search search = searchOfKey.get(key);
-        if (search.from < readFrom || search.from > offset) return false;
+        if (search == null || search.from < readFrom || search.from > offset) return false;
         searchOfKey.remove(key);
         search.keys.remove(key);
         if (search.keys.isEmpty()) searches.remove(search.from);
@@ -105,12 +133,33 @@ final class KeyOrder {
                 continue;
             }
             table.put(key, SEARCHED, last);
-            Search search = searches.computeIfAbsent(first + 1, _ -> new Search());
-            search.from = first + 1;
-            search.keys.add(key);
-            searchOfKey.put(key, search);
+            search(key, first + 1);
         }
         beingWritten = Set.of();
+    }
+
+    private void search(long key, long from) {
+        Search search = searches.computeIfAbsent(from, _ -> new Search());
+        search.from = from;
+        search.keys.add(key);
+        searchOfKey.put(key, search);
+    }
+
+    /// A stretch of reading is over: every unfinished record from `from` to before `to` has been met or left out.
+    void read(long from, long to, long frontier) {
+        searched(from, to, frontier);
+        if (from <= leftOutFrom) {
+            leftOutFrom = Math.min(firstLeftOut, to < frontier ? Math.max(leftOutFrom, to) : OffsetSet.NO_MORE);
+        }
+        firstLeftOut = OffsetSet.NO_MORE;
+        // These searches begin only now, because the stretch may have passed records of their keys before.
+        for (long key : doubtful) search(key, leftOutFrom);
+        doubtful.clear();
+    }
+
+    /// @param nextUnfinished the first unfinished offset from a given one on
+    void movedOn(LongUnaryOperator nextUnfinished) {
+        if (leftOutFrom != OffsetSet.NO_MORE) leftOutFrom = nextUnfinished.applyAsLong(leftOutFrom);
     }
 
     /// Where the first search from `from` on wants to read; [OffsetSet#NO_MORE] if there is none.

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The heap that all queues of one node may use to keep track of waiting records. All event loops share it.
 ///
-/// Three quarters of it go to whoever comes first. The last quarter goes only to accounts that have less than an
-/// equal share, so that one large queue does not stop the others.
+/// Three quarters of it go to whoever comes first, and only half for what merely saves reading. The last quarter goes
+/// to accounts that have less than an equal share, so that one large queue does not stop the others.
 public final class QueueMemory {
     /// An account may always grow to so much, or to a 256th of a small budget.
     private static final long GRANTED_BYTES = 4_096;
@@ -48,10 +48,19 @@ public final class QueueMemory {
             bytes = now;
         }
 
+        /// Whether it may grow for what merely saves reading.
+        boolean hasPlenty() {
+            return usedBytes() < limitBytes / 2 || isSmall();
+        }
+
         boolean mayGrow() {
             long used = usedBytes();
-            return used < limitBytes / 4 * 3 || bytes < Math.min(GRANTED_BYTES, limitBytes / GRANTED_PARTS)
+            return used < limitBytes / 4 * 3 || isSmall()
                     || used < limitBytes && bytes < limitBytes / Math.max(1, accountsInUse.get());
+        }
+
+        private boolean isSmall() {
+            return bytes < Math.min(GRANTED_BYTES, limitBytes / GRANTED_PARTS);
         }
     }
 }

@@ -42,8 +42,8 @@ public final class SharePartition {
     private final TreeMap<Long, OffsetRun> runs = new TreeMap<>();
     /// From `start` on.
     private final OffsetSet finished;
-    private final List<StateBatch> changes = new ArrayList<>();
     private final QueueMemory.Account memory;
+    private List<StateBatch> changes = new ArrayList<>();
     private Backlog backlog;
     private long start;
     private long end;
@@ -54,6 +54,7 @@ public final class SharePartition {
     private long runCount;
     private long lockedCount;
     private boolean isWriting;
+    private int batchesBeingWritten;
     /// Records whose keys are not known have been finished. Nothing is delivered before so many more writes are done.
     private int writesAwaited;
     /// See [StateAnswer#roomBytes].
@@ -129,7 +130,7 @@ public final class SharePartition {
         long due = backlog.nextDue(from);
         if (due < next && !isFull(due, rules)) next = due;
         long frontier = backlog.frontier();
-        if (frontier < from || backlog.isPaused() || isHeldOutOfOrder(frontier)) return next;
+        if (frontier < from || isHeldOutOfOrder(frontier)) return next;
         // Runs that a former leader left have to be read before they can be delivered, and so make room.
         return !isFull(frontier, rules) || !reaching(frontier).isEmpty() ? Math.min(next, frontier) : next;
     }
@@ -160,6 +161,10 @@ public final class SharePartition {
 
     boolean mayGrow() {
         return memory.mayGrow();
+    }
+
+    boolean hasPlentyOfMemory() {
+        return memory.hasPlenty();
     }
 
     /// Whether the state can note that these offsets are finished. Offsets that continue a range of finished or
@@ -465,9 +470,11 @@ public final class SharePartition {
 
     /// What has changed since the last call. The next call comes after [#written].
     public ShareProgress takeChange() {
+        if (scheduling.holdsBack() && roomBytes == StateAnswer.NO_BITMAPS) changes.replaceAll(StateBatch::joinable);
         var change = new ShareProgress(
                 start, Math.clamp(finished.count(), 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
-        changes.clear();
+        changes = new ArrayList<>();
+        batchesBeingWritten = change.batches().size();
         isWriting = true;
         backlog.keys().writing(offset -> nextUnfinished(offset) > offset);
         return change;
@@ -478,9 +485,10 @@ public final class SharePartition {
     /// @param room see [StateAnswer#roomBytes]
     public void written(int room) {
         isWriting = false;
+        batchesBeingWritten = 0;
         writesAwaited = Math.max(0, writesAwaited - 1);
         roomBytes = room;
-        backlog.written();
+        backlog.keys().written();
         measure();
     }
 
@@ -553,7 +561,9 @@ public final class SharePartition {
     /// Tells the node what this holds, and finds out whether the stored state may grow.
     private void measure() {
         boolean mayWait = scheduling.holdsBack();
-        memory.holds(mayWait ? finished.heapBytes() + backlog.heapBytes() + (long) RUN_BYTES * runs.size() : 0);
+        long bytes = finished.heapBytes() + backlog.heapBytes() + (long) RUN_BYTES * runs.size()
+                + (long) StateBatch.HEAP_BYTES * (changes.size() + batchesBeingWritten);
+        memory.holds(mayWait ? bytes : 0);
         hasRoomInState = !mayWait || ShareProgress.hasRoom(finished, roomBytes);
     }
 }

@@ -23,7 +23,6 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     /// a share coordinator without bitmaps makes of both.
     static final int BATCHES_STORED_MAX = 20_000;
     static final int BATCH_BYTES = 20;
-    private static final int BATCH_HEAP_BYTES = 48;
 
     public ShareProgress(long start, int finished, List<StateBatch> batches) {
         this(start, finished, batches, NO_BITMAP);
@@ -110,7 +109,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     }
 
     long heapBytes() {
-        return (long) BATCH_HEAP_BYTES * batches.size() + bitmap.heapBytes();
+        return (long) StateBatch.HEAP_BYTES * batches.size() + bitmap.heapBytes();
     }
 
     /// How many records before `endOffset` are not finished; [#UNKNOWN] if that cannot be said.

@@ -8,6 +8,10 @@ import moldau.base.fault.Malformed;
 
 /// Records in a row, `first` to `last` inclusive, that are in one state after as many deliveries.
 public record StateBatch(long first, long last, DeliveryState state, int deliveries) {
+    static final int HEAP_BYTES = 48;
+
+    /// No setting allows a record more deliveries.
+    private static final int DELIVERIES_MAX = 25;
     /// Of two claims about a record the later is the greater: no record returns from an end, nor counts back.
     private static final Comparator<StateBatch> PROGRESS = Comparator
             .<StateBatch, Boolean>comparing(batch -> batch.state.isFinished())
@@ -29,6 +33,12 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
 
     public long size() {
         return last - first + 1;
+    }
+
+    /// Apache Kafka's share coordinator joins only batches with equal state and count, so behind a record that waits it
+    /// would collect ever more. This makes all finished batches alike, and greater than any earlier claim.
+    StateBatch joinable() {
+        return state.isFinished() ? new StateBatch(first, last, DeliveryState.ARCHIVED, DELIVERIES_MAX) : this;
     }
 
     /// What claims add up to from `start` on, in whatever order they were made: ascending and without overlaps.

@@ -132,7 +132,7 @@ final class SimulatedQueue {
     private final class Leader {
         final int epoch;
         /// Every fourth leader has next to no memory, and every fourth next to no room for its state.
-        final QueueMemory memory = new QueueMemory(random.nextInt(4) == 0 ? random.nextInt(2_000) : Long.MAX_VALUE);
+        final QueueMemory memory = new QueueMemory(random.nextInt(4) == 0 ? random.nextInt(6_000) : Long.MAX_VALUE);
         final boolean isShortOfRoom = random.nextInt(4) == 0;
         final Map<Long, Lock> locks = new HashMap<>();
         final Map<Long, Long> releasedMs = new HashMap<>();

@@ -10,6 +10,8 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import moldau.state.share.Acknowledgement.Kind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs that wait cost no heap, hold up no other job and do not outgrow the stored state. [WorkedQueue] says what
 /// is checked of every delivery.
@@ -120,6 +122,18 @@ final class WaitingJobsTest {
     }
 
     @Test
+    void aCoordinatorWithoutBitmapsGetsFinishedJobsInOneState() {
+        WorkedQueue queue = queue(DELAYED, 3);
+        queue.dueMs = at -> at == 0 ? DAY_MS : 0;
+        queue.leader.written(StateAnswer.NO_BITMAPS);
+        queue.fetch();
+        queue.say(List.of(new StateBatch(1, 1, DeliveryState.ACQUIRED, 1)), Kind.ACCEPT);
+        queue.say(List.of(new StateBatch(2, 2, DeliveryState.ACQUIRED, 1)), Kind.REJECT);
+
+        assertEquals(List.of(new StateBatch(1, 2, DeliveryState.ARCHIVED, 25)), queue.leader.takeChange().batches());
+    }
+
+    @Test
     void aStateThatFillsItsRecordHoldsJobsBackAndStillDrains() {
         long[] times = new SplittableRandom(3).longs(100_000, 0, 2).toArray();
         WorkedQueue queue = queue(DELAYED, times.length);
@@ -147,8 +161,10 @@ final class WaitingJobsTest {
         assertTrue(memory.usedBytes() < 1_000, memory.usedBytes() + " bytes");
     }
 
-    @Test
-    void keysKeepTheirOrderWithRandomTimes() {
+    @ParameterizedTest
+    @ValueSource(ints = {32_000_000, 100_000})
+    void keysKeepTheirOrderWithRandomTimes(int memoryBytes) {
+        memory = new QueueMemory(memoryBytes);
         var random = new SplittableRandom(4);
         long[] times = random.longs(30_000, 0, 1_000).toArray();
         long[] keys = random.longs(times.length, 0, 3_000).toArray();
@@ -161,8 +177,7 @@ final class WaitingJobsTest {
             if (queue.nowMs == 500) queue.restart();
         }
 
-        assertEquals(times.length, queue.accepted.cardinality());
-        queue.hasWork();
+        assertDrains(queue);
         assertTrue(memory.usedBytes() < 2_000, memory.usedBytes() + " bytes");
     }
 
@@ -193,18 +208,30 @@ final class WaitingJobsTest {
     }
 
     @Test
-    void waitingKeysStayWithinTheBudgetAndLeaveRoomForOtherQueues() {
+    void aDueJobComesBehindMoreWaitingKeysThanMemoryHolds() {
+        memory = new QueueMemory(100_000);
+        WorkedQueue queue = queue(ORDERED, 50_002);
+        queue.keys = at -> at == 50_000 ? 40_000 : 1 + at;
+        queue.dueMs = at -> at < 50_000 ? DAY_MS : 0;
+
+        assertEquals(1, queue.work());
+        assertTrue(queue.accepted.get(50_001));
+        assertNull(queue.limit());
+        assertTrue(memory.usedBytes() <= memory.limitBytes(), memory.usedBytes() + " bytes");
+        assertDrains(queue);
+    }
+
+    @Test
+    void blockedKeysStayWithinTheBudgetAndLeaveRoomForOtherQueues() {
         memory = new QueueMemory(1 << 20);
         WorkedQueue large = queue(ORDERED, 60_000);
-        large.keys = at -> 1 + at;
-        large.dueMs = _ -> DAY_MS;
+        large.keys = at -> 1 + at / 2;
+        large.dueMs = at -> at % 2 == 0 ? DAY_MS : 0;
         WorkedQueue small = queue(ORDERED, 1_001);
         small.keys = at -> 1 + at;
         small.dueMs = at -> at < 1_000 ? DAY_MS : 0;
-        small.fetch();
 
-        large.work();
-        small.restart();
+        assertEquals(0, large.work());
 
         assertEquals(QueueLimit.MEMORY, large.limit());
         assertEquals(1, small.work());

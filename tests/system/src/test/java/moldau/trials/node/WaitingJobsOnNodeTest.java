@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Many waiting jobs on a real node that has one megabyte of memory for them.
+/// Many waiting jobs on a real node that has half a megabyte of memory for them.
 @Timeout(180)
 class WaitingJobsOnNodeTest {
     private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
@@ -44,7 +44,7 @@ class WaitingJobsOnNodeTest {
     @BeforeAll
     static void start() {
         node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "2", "moldau.loops", "2",
-                "moldau.share.memory.bytes", "1000000", "group.share.assignment.interval.ms", "0",
+                "moldau.share.memory.bytes", "500000", "group.share.assignment.interval.ms", "0",
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50"));
         admin = Admin.create(Map.of("bootstrap.servers", node.address()));
     }
@@ -66,7 +66,8 @@ class WaitingJobsOnNodeTest {
     @Test
     void aFullQueueIsCountedAndGoesOnWhenItsJobsAreDeleted() throws Exception {
         create("purged", 1, "moldau.share.not.before.header=at", "moldau.share.order.by.key=true");
-        send(20_000, job -> waiting(new ProducerRecord<>("purged", 0, "key " + job, "later")));
+        send(10_000, key -> waiting(new ProducerRecord<>("purged", 0, "key " + key, "later")));
+        send(10_000, key -> new ProducerRecord<>("purged", 0, "key " + key, "behind it"));
         try (var worker = worker("purged")) {
             while (partitionsAtMemoryLimit() == 0) assertTrue(worker.poll(Duration.ofMillis(50)).isEmpty());
 
