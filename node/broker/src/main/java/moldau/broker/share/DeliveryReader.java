@@ -11,6 +11,7 @@ import moldau.log.AbortedTransaction;
 import moldau.log.tier.RemoteRun;
 import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition;
+import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -32,12 +33,15 @@ final class DeliveryReader {
     private final Acquisition acquisition;
     private final boolean committedOnly;
     private final TraitsReader traits;
+    private final Excerpts excerpts;
     private final List<ByteBuffer> kept = new ArrayList<>();
     private int keptBytes;
     /// The offset behind the last batch that has been read.
     private long pieceEnd;
 
-    DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits) {
+    DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits,
+            Excerpts excerpts) {
+        this.excerpts = excerpts;
         this.partition = partition;
         this.acquisition = acquisition;
         this.committedOnly = committedOnly;
@@ -53,10 +57,13 @@ final class DeliveryReader {
         try {
             int pieceBytes = PIECE_BYTES_MIN;
             while (next != SharePartition.NOTHING && next < upTo && readBytes < READ_BYTES_MAX) {
-                Piece piece = piece(next, pieceBytes, upTo);
+                ByteBuffer excerpt = excerpts.at(next, committedOnly);
+                Piece piece = excerpt != null ? new Piece(excerpt, List.of()) : piece(next, pieceBytes, upTo);
                 if (piece == null) break;
                 readBytes += piece.bytes.remaining();
                 if (!show(piece.bytes, piece.aborted, upTo, bytesMax, isFirst)) break;
+                // The log's own batch would come next, and an answer must not have a record twice.
+                if (excerpt != null && !kept.isEmpty()) break;
                 if (acquisition.nextOffset() == next) throw new Malformed("no batch for offset " + next);
                 next = acquisition.nextOffset();
                 // Due records may lie far apart, and what is between them is not wanted.
@@ -132,19 +139,30 @@ final class DeliveryReader {
         try {
             offer(batch, next);
         } finally {
-            if (acquisition.count() > before) {
-                kept.add(bytes.slice(batch.position(), batch.size()));
-                keptBytes += batch.size();
-            }
+            if (acquisition.count() > before) keep(batch, next, acquisition.count() - before, bytes);
         }
     }
 
-    private boolean offer(Batch batch, long next) {
-        if (batch.isControl()) return acquisition.offerMarker(batch.lastOffset());
+    /// @param from none of the `count` offsets that were acquired of this batch is lower
+    private void keep(Batch batch, long from, long count, ByteBuffer bytes) {
+        List<StateBatch> acquired = acquisition.acquired();
+        int first = acquired.size() - 1;
+        while (first > 0 && acquired.get(first - 1).last() >= from) first--;
+        ByteBuffer cut = excerpts.cut(batch, acquired.subList(first, acquired.size()), count, committedOnly);
+        kept.add(cut != null ? cut : bytes.slice(batch.position(), batch.size()));
+        keptBytes += kept.getLast().remaining();
+    }
+
+    private void offer(Batch batch, long next) {
         long first = batch.isLegacy() ? next : batch.baseOffset();
-        if (!traits.scheduling().readsRecords()) return acquisition.offer(first, batch.lastOffset(), _ -> null);
-        try (var records = new Records()) {
-            return acquisition.offer(first, batch.lastOffset(), traits.of(records.over(batch)));
+        if (batch.isControl()) {
+            acquisition.offerMarker(batch.lastOffset());
+        } else if (!traits.scheduling().readsRecords()) {
+            acquisition.offer(first, batch.lastOffset(), _ -> null);
+        } else {
+            try (var records = new Records()) {
+                acquisition.offer(first, batch.lastOffset(), traits.of(records.over(batch)));
+            }
         }
     }
 

@@ -59,6 +59,7 @@ final class HostedShare {
     private final int leaderEpoch;
     private final Watch watch;
     private final QueueMemory.Account memory;
+    private final Excerpts excerpts;
     /// Fetches that found nothing; each is woken once.
     private final Set<Task> sleepers = new LinkedHashSet<>();
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
@@ -96,6 +97,7 @@ final class HostedShare {
         this.means = means;
         this.leaderEpoch = partition.leaderEpoch();
         this.memory = means.room().memory().open();
+        this.excerpts = new Excerpts(means.room().memory().open());
         this.watch = partition.watch(this::news);
         this.usedMs = shard.clock().nowMs();
     }
@@ -215,8 +217,8 @@ final class HostedShare {
         var acquisition = new Acquisition(
                 machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
         var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
-        Delivery delivery =
-                new DeliveryReader(partition, acquisition, terms.committedOnly(), traits).read(bytesMax, isFirst);
+        Delivery delivery = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts)
+                .read(bytesMax, isFirst);
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;
@@ -359,6 +361,7 @@ final class HostedShare {
         long nowMs = shard.clock().nowMs();
         machine.expire(terms().rules(), nowMs);
         forgetDeleted();
+        if (!hasWork() && machine.isAtRest()) excerpts.forget();
         boolean isUnused = nowMs - usedMs >= IDLE_MS;
         // Dead letters that wait would keep it for ever, though its group may be gone.
         isInDoubt |= isUnused && isSendingLetters;
@@ -374,6 +377,7 @@ final class HostedShare {
         isEnded = true;
         watch.leave();
         memory.holds(0);
+        excerpts.forget();
         report(null);
         if (timer != null) timer.cancel();
         means.forget().accept(key);

@@ -49,7 +49,7 @@ public final class QueueMemory {
         }
 
         /// Whether it may grow for what merely saves reading.
-        boolean hasPlenty() {
+        public boolean hasPlenty() {
             return usedBytes() < limitBytes / 2 || isSmall();
         }
 

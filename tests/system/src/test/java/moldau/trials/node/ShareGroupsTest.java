@@ -170,6 +170,24 @@ class ShareGroupsTest {
     }
 
     @Test
+    void jobsOfOneKeyComeOneByOneOutOfALargeBatch() throws Exception {
+        create("hot", 1, "moldau.share.order.by.key=true");
+        String padding = " ".repeat(4_000);
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.address(), "linger.ms", 60_000, "batch.size", 1_000_000),
+                new StringSerializer(), new StringSerializer())) {
+            for (int job = 0; job < 60; job++) producer.send(new ProducerRecord<>("hot", 0, "k", job + padding));
+        }
+        try (var worker = worker("hot")) {
+            for (int job = 0; job < 60; job++) {
+                List<ConsumerRecord<String, String>> some = take(worker);
+                assertEquals(List.of(job + padding + "#1"), shown(some));
+                worker.acknowledge(some.getFirst());
+            }
+        }
+    }
+
+    @Test
     void aLockThatRunsOutGivesTheRecordToAnother() throws Exception {
         create("slow", 1, "share.record.lock.duration.ms=1000");
         send("slow", "job");
