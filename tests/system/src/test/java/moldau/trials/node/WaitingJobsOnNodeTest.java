@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -21,6 +22,7 @@ import moldau.client.admin.RecordsToDelete;
 import moldau.client.common.config.ConfigResource;
 import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Many waiting jobs on a real node that has half a megabyte of memory for them.
-@Timeout(180)
+@Timeout(120)
 class WaitingJobsOnNodeTest {
     private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
 
@@ -69,13 +71,37 @@ class WaitingJobsOnNodeTest {
         send(10_000, key -> waiting(new ProducerRecord<>("purged", 0, "key " + key, "later")));
         send(10_000, key -> new ProducerRecord<>("purged", 0, "key " + key, "behind it"));
         try (var worker = worker("purged")) {
-            while (partitionsAtMemoryLimit() == 0) assertTrue(worker.poll(Duration.ofMillis(50)).isEmpty());
+            while (partitionsAt("memory") == 0) assertTrue(worker.poll(Duration.ofMillis(50)).isEmpty());
 
             admin.deleteRecords(Map.of(new TopicPartition("purged", 0), RecordsToDelete.beforeOffset(20_000)))
                     .all().get();
             send(1, _ -> new ProducerRecord<>("purged", 0, "key 7", "new"));
 
             assertEquals(List.of("new"), take(worker));
+        }
+    }
+
+    @Test
+    void aQueueThatIsFullOfRetriesGoesOnWhenTheyAreDeleted() throws Exception {
+        create("failing", 1, "moldau.share.retry.backoff.ms=3600000");
+        send(13_000, _ -> new ProducerRecord<>("failing", 0, null, "fails"));
+        try (var worker = worker("failing", Map.of("share.acknowledgement.mode", "explicit"))) {
+            while (partitionsAt("retries") == 0) {
+                worker.poll(Duration.ofMillis(50)).forEach(job -> worker.acknowledge(job, AcknowledgeType.RELEASE));
+            }
+            worker.commitSync();
+
+            admin.deleteRecords(Map.of(new TopicPartition("failing", 0), RecordsToDelete.beforeOffset(13_000)))
+                    .all().get();
+            send(1, _ -> new ProducerRecord<>("failing", 0, null, "new"));
+
+            // The last jobs may have been on their way to the worker when they were deleted.
+            for (boolean hasCome = false; !hasCome; ) {
+                for (var job : worker.poll(Duration.ofMillis(50))) {
+                    hasCome |= job.value().equals("new");
+                    worker.acknowledge(job, AcknowledgeType.RELEASE);
+                }
+            }
         }
     }
 
@@ -96,10 +122,10 @@ class WaitingJobsOnNodeTest {
         }
     }
 
-    private static double partitionsAtMemoryLimit() {
+    private static double partitionsAt(String limit) {
         return node.readings().all().entrySet().stream()
                 .filter(each -> each.getKey().name().equals("PartitionsAtLimit"))
-                .mapToDouble(each -> ((Reading.Value) each.getValue().get(List.of("limit", "memory"))).value()).sum();
+                .mapToDouble(each -> ((Reading.Value) each.getValue().get(List.of("limit", limit))).value()).sum();
     }
 
     /// A topic, and a group of the same name that begins at its first record.
@@ -123,10 +149,15 @@ class WaitingJobsOnNodeTest {
         }
     }
 
+    /// A worker that takes one job at a time.
     private static KafkaShareConsumer<String, String> worker(String name) {
-        var worker = new KafkaShareConsumer<>(Map.<String, Object>of("bootstrap.servers", node.address(),
-                "group.id", name, "fetch.max.wait.ms", 50, "share.acquire.mode", "record_limit", "max.poll.records", 1),
-                new StringDeserializer(), new StringDeserializer());
+        return worker(name, Map.of("share.acquire.mode", "record_limit", "max.poll.records", 1));
+    }
+
+    private static KafkaShareConsumer<String, String> worker(String name, Map<String, Object> more) {
+        var settings = new HashMap<>(more);
+        settings.putAll(Map.of("bootstrap.servers", node.address(), "group.id", name, "fetch.max.wait.ms", 50));
+        var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         worker.subscribe(List.of(name));
         return worker;
     }
