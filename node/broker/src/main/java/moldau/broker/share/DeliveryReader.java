@@ -52,6 +52,8 @@ final class DeliveryReader {
     Delivery read(int bytesMax, boolean isFirst) {
         long upTo = partition.visibleEnd(committedOnly);
         long readBytes = 0;
+        // A deleted record stays unfinished while a member holds it or its dead letter waits. It cannot be read.
+        acquisition.pass(partition.log().earliestOffset() - 1);
         long next = acquisition.nextOffset();
         short error = Errors.NONE;
         try {

@@ -81,6 +81,25 @@ class WaitingJobsOnNodeTest {
         }
     }
 
+    /// Under new settings the unfinished jobs are read again, as they are by a new leader.
+    @Test
+    void aJobThatIsHeldAndDeletedIsNotLookedForInTheLog() throws Exception {
+        create("held", 1);
+        try (var holder = worker("held"); var other = worker("held")) {
+            send(1, _ -> new ProducerRecord<>("held", 0, null, "held"));
+            assertEquals(List.of("held"), take(holder));
+            admin.deleteRecords(Map.of(new TopicPartition("held", 0), RecordsToDelete.beforeOffset(1))).all().get();
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "held"), List.of(
+                    new AlterConfigOp(new ConfigEntry("moldau.share.not.before.header", "at"),
+                            AlterConfigOp.OpType.SET)))).all().get();
+
+            send(1, _ -> new ProducerRecord<>("held", 0, null, "next"));
+
+            assertEquals(List.of("next"), take(other));
+            holder.commitSync().values().forEach(failure -> assertTrue(failure.isEmpty(), failure::toString));
+        }
+    }
+
     @Test
     void aQueueThatIsFullOfRetriesGoesOnWhenTheyAreDeleted() throws Exception {
         create("failing", 1, "moldau.share.retry.backoff.ms=3600000");
