@@ -108,14 +108,14 @@ final class Check {
     }
 
     private void tags(Body body, Struct struct) {
-        List<Field> tagged = struct.tagged();
-        for (int at = 0, i = 0; at < tagged.size(); at++, i++) {
-            Field field = tagged.get(at);
-            if (field.tag() >= FIRST_OWN_TAG) i = Math.max(i, FIRST_OWN_TAG);
-            if (field.tag() != i) {
+        int expected = 0;
+        for (Field field : struct.tagged()) {
+            if (field.tag() >= FIRST_OWN_TAG) expected = Math.max(expected, FIRST_OWN_TAG);
+            if (field.tag() != expected) {
                 throw complain(field.line(), "tag " + field.tag() + " of " + field.name()
-                        + ": tags are unique and without holes, expected " + i);
+                        + ": tags are unique and without holes, expected " + expected);
             }
+            expected++;
             if (field.versions().first() < body.flexible()) {
                 throw complain(field.line(), "a tag before the first flexible version");
             }
