@@ -136,7 +136,7 @@ export function records(info) {
         ? state({ title: 'No records so far', text: 'There may be older ones.' })
         : state({
             title: 'No records',
-            text: 'No records were written yet, or retention has deleted them.',
+            text: 'The topic is new, or retention has deleted its records.',
             commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
           });
 
