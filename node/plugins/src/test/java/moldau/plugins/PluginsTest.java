@@ -38,6 +38,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -378,6 +379,25 @@ class PluginsTest {
                 release.complete(null);
             }
             refused(UnknownTopicOrPartitionException.class, slow);
+            assertNull(System.getProperty("acme.blocked"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aShareSessionIsAuthorizedOffTheEventLoops() throws Exception {
+        try (var lone = Server.startDevelopment(settings("queue", "authorizer.class.name", "acme.heir.Agent",
+                "auto.create.topics.enable", "true"))) {
+            Map<String, Object> client = Map.of("bootstrap.servers", lone.bootstrapServers(), "group.id", "workers");
+            try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
+                    var worker = new KafkaShareConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+                producer.send(new ProducerRecord<>("jobs", "job")).get();
+                worker.subscribe(List.of("jobs"));
+                for (int done = 0; done < 30; worker.commitSync()) {
+                    producer.send(new ProducerRecord<>("jobs", "job")).get();
+                    done += worker.poll(Duration.ofMillis(100)).count();
+                }
+            }
             assertNull(System.getProperty("acme.blocked"));
         }
     }

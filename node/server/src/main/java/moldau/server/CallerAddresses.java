@@ -45,6 +45,10 @@ final class CallerAddresses implements Callers {
         if (sharedAddress(call).equals(THIS_MACHINE)) return;
         ClusterImage image = node.vitals().image();
         if (image == null) throw new Refusal(503, "The node cannot read the cluster's metadata at the moment.");
+        checkBrokers(image);
+    }
+
+    static void checkBrokers(ClusterImage image) {
         for (var each : image.brokers()) {
             if (each.getValue().fenced() || each.getValue().isMoldau()) continue;
             throw new Refusal(403, "Broker " + each.getKey() + " runs Apache Kafka or an older Moldau, and cannot apply"

@@ -165,7 +165,7 @@ function partitions(topic, parts) {
             '--tone': tone(p.behindMs),
           },
           h('span.pn', {}, fmt.int(p.partition)),
-          h('span.faint.cut', { title: p.member ?? '' }, p.member ?? 'nobody'),
+          h('span.faint.cut', { title: p.member ?? '' }, p.member ?? 'unassigned'),
           h(`span.v${p.behindMs > LATE_MS ? '.warn' : ''}`, {}, behind(p.behindMs)),
         ),
       ),

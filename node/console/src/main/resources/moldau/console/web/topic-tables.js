@@ -41,7 +41,7 @@ function list(info, done) {
     heads,
     info.partitions.map((p, i) => [
       fmt.int(p.id),
-      p.leader < 0 ? h('span.bad', {}, 'nobody') : fmt.int(p.leader),
+      p.leader < 0 ? h('span.bad', {}, 'none') : fmt.int(p.leader),
       p.synced.length < p.replicas.length
         ? h('span.hot', {}, `${p.synced.join(', ')} of ${p.replicas.join(', ')}`)
         : p.synced.join(', '),

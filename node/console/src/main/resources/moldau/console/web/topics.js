@@ -104,7 +104,7 @@ function row(i) {
     h(
       `span.cut.wide.${readers ? 'soft' : 'faint'}`,
       { title: readers },
-      readers || (t.internal ? 'the brokers' : 'nobody'),
+      readers || (t.internal ? 'the brokers' : 'none'),
     ),
     h(
       `span.num${t.behindMs > LATE_MS ? '.warn' : readers ? '' : '.faint'}`,
