@@ -1,6 +1,7 @@
 package moldau.trials.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -87,6 +89,28 @@ class ManualTest {
                 .flatMap(page -> setting.matcher(page.text()).results().map(MatchResult::group))
                 .filter(key -> !reference.contains("| `" + key + "` |"))
                 .filter(key -> !key.startsWith("moldau.client.")).toList());
+    }
+
+    /// People find a row of the troubleshooting tables by searching for the words that they saw in a log.
+    @Test
+    void everyMessageInTheTroubleshootingTablesIsOneThatTheCodePrints() throws IOException {
+        var unseen = new TreeSet<String>();
+        for (String row : Page.of("docs/operate/troubleshooting.md").text().split("\n")) {
+            if (!row.startsWith("| `")) continue;
+            Pattern.compile("`(.*?)`").matcher(row.split("\\|")[1]).results().forEach(it -> unseen.add(it.group(1)));
+        }
+        assertFalse(unseen.isEmpty());
+
+        Pattern concatenation = Pattern.compile("\"\\s*\\+ \"");
+        for (String group : List.of("core", "node", "tools")) {
+            try (Stream<Path> files = Files.walk(Page.ROOT.resolve(group))) {
+                for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.java")).toList()) {
+                    unseen.removeIf(concatenation.matcher(Files.readString(file)).replaceAll("")::contains);
+                }
+            }
+        }
+
+        assertEquals(List.of(), List.copyOf(unseen));
     }
 
     @Test
