@@ -1,6 +1,7 @@
 package moldau.broker.partition;
 
 import java.util.Arrays;
+import moldau.base.Allowance;
 import moldau.base.Clock;
 
 /// How many bytes a second may pass, measured over the last samples (KIP-73). Bytes that were moved
@@ -19,9 +20,8 @@ public final class Throttle {
     private long current;
     private long firstNanos = Long.MIN_VALUE;
     private volatile long perSecond = NONE;
-    /// Bytes that were let through and are not paid off at `paidNanos`; below 0, a credit of at most one window.
-    private double debt;
-    private long paidNanos;
+    /// Bytes that were let through and are not paid off yet, or a credit of at most one window.
+    private Allowance allowance;
 
     /// @param samples `replication.quota.window.num`
     /// @param sampleSeconds `replication.quota.window.size.seconds`
@@ -35,18 +35,14 @@ public final class Throttle {
 
     /// @param perSecond bytes; [#NONE] for no limit
     public synchronized void limit(long perSecond) {
-        if (this.perSecond == NONE) {
-            debt = 0;
-            paidNanos = clock.nowNanos();
-        } else {
-            pay();
-        }
+        if (this.perSecond == NONE) allowance = Allowance.empty(perSecond, windowSeconds(), clock.nowNanos());
+        else allowance.limit(perSecond, clock.nowNanos());
         this.perSecond = perSecond;
     }
 
     /// The most bytes worth asking for at once, for one partition. A batch that is larger still passes whole.
     public int portionBytes() {
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, windowBytes()));
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, perSecond * windowSeconds()));
     }
 
     /// Counts bytes that this throttle let through.
@@ -54,8 +50,7 @@ public final class Throttle {
         if (perSecond == NONE) return;
         synchronized (this) {
             record(moved);
-            pay();
-            debt += moved;
+            allowance.take(moved, clock.nowNanos());
         }
     }
 
@@ -72,19 +67,12 @@ public final class Throttle {
     public boolean isExceeded() {
         if (perSecond == NONE) return false;
         synchronized (this) {
-            pay();
-            return measured() > perSecond || debt > 0;
+            return measured() > perSecond || allowance.left(clock.nowNanos()) < 0;
         }
     }
 
-    private void pay() {
-        long now = clock.nowNanos();
-        debt = Math.max(-windowBytes(), debt - perSecond * ((now - paidNanos) / 1e9));
-        paidNanos = now;
-    }
-
-    private double windowBytes() {
-        return perSecond * (bytes.length * (sampleNanos / 1e9));
+    private double windowSeconds() {
+        return bytes.length * (sampleNanos / 1e9);
     }
 
     /// Bytes that passed in a second lately; 0 without a limit, when nothing is throttled.

@@ -1,26 +1,21 @@
 package moldau.broker.quota;
 
+import moldau.base.Allowance;
 import moldau.base.metrics.RecentSum;
 
-/// What those who share one quota have left of it. It fills at their rate, up to a burst; what is used is taken after
-/// the fact, so it may go into debt, and who uses it then waits until that is paid. Shared by loops.
+/// What those who share one quota have left of it. It is an [Allowance] that loops share, with the figures
+/// that metrics show.
 public final class QuotaBucket {
-    private final double burstSeconds;
+    private final Allowance allowance;
     private final RecentSum used;
     private final RecentSum throttledMs;
-    private double perSecond;
-    private double tokens;
-    private long filledNanos;
     private long usedNanos;
 
     /// A full one.
     ///
     /// @param burstSeconds so many seconds' worth may be saved up
     public QuotaBucket(double perSecond, double burstSeconds, long nowNanos) {
-        this.perSecond = perSecond;
-        this.burstSeconds = burstSeconds;
-        this.tokens = burst();
-        this.filledNanos = nowNanos;
+        this.allowance = Allowance.full(perSecond, burstSeconds, nowNanos);
         this.usedNanos = nowNanos;
         this.used = new RecentSum(nowNanos);
         this.throttledMs = new RecentSum(nowNanos);
@@ -28,33 +23,29 @@ public final class QuotaBucket {
 
     /// Its quota from now on. A debt is paid at the new rate; savings are cut to the new burst.
     public synchronized QuotaBucket limit(double rate, long nowNanos) {
-        if (rate == perSecond) return this;
-        fill(nowNanos);
-        perSecond = rate;
-        tokens = Math.min(tokens, burst());
+        allowance.limit(rate, nowNanos);
         return this;
     }
 
     synchronized double perSecond() {
-        return perSecond;
+        return allowance.perSecond();
     }
 
     synchronized double burst() {
-        return perSecond * burstSeconds;
+        return allowance.burst();
     }
 
     /// @return what is left; less than 0 is a debt
     public synchronized double take(double amount, long nowNanos) {
-        fill(nowNanos);
         used.add(amount, nowNanos);
         usedNanos = nowNanos;
-        tokens -= amount;
-        return tokens;
+        return allowance.take(amount, nowNanos);
     }
 
     /// As [#take], but a debt does not grow beyond one burst: for what cannot be held up for as long as it takes.
     synchronized void takeForgivingly(double amount, long nowNanos) {
-        tokens = Math.max(take(amount, nowNanos), -burst());
+        take(amount, nowNanos);
+        allowance.forgive();
     }
 
     /// Takes one unless that would make a debt.
@@ -65,14 +56,12 @@ public final class QuotaBucket {
     }
 
     public synchronized double left(long nowNanos) {
-        fill(nowNanos);
-        return tokens;
+        return allowance.left(nowNanos);
     }
 
     /// How long it takes to pay the debt; 0 without one.
     synchronized int debtMs(long nowNanos) {
-        fill(nowNanos);
-        return tokens >= 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, Math.round(-tokens / perSecond * 1_000));
+        return (int) Math.min(Integer.MAX_VALUE, Math.round(allowance.debtSeconds(nowNanos) * 1_000));
     }
 
     /// Somebody was told to wait so long, which may be 0.
@@ -91,12 +80,5 @@ public final class QuotaBucket {
 
     synchronized double meanThrottleMs(long nowNanos) {
         return throttledMs.mean(nowNanos);
-    }
-
-    /// Loops look at the clock before they have the lock, so a time may be a little older than the last.
-    private void fill(long nowNanos) {
-        if (nowNanos - filledNanos <= 0) return;
-        tokens = Math.min(burst(), tokens + (nowNanos - filledNanos) / 1e9 * perSecond);
-        filledNanos = nowNanos;
     }
 }

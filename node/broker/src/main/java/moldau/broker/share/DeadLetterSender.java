@@ -40,9 +40,9 @@ import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
+import moldau.wire.conversation.BatchWrite;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
-import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,6 @@ public final class DeadLetterSender implements Component {
     private static final int TIMEOUT_MS = 20_000;
     private static final int CREATE_VERSION = 7;
     private static final int PRODUCE_VERSION = 12;
-    private static final short ALL_REPLICAS = -1;
 
     private final Shard shard;
     private final Shards shards;
@@ -159,13 +158,11 @@ public final class DeadLetterSender implements Component {
             ShareLoop.on(there.loop(), () -> append(there.partition(topic.id(), index), letters.batch, outcome));
             return;
         }
-        var data = ProduceRequest.Topic.DEFAULT.withName(topic.name()).withTopicId(topic.id())
-                .withPartitionData(List.of(new ProduceRequest.Partition(index, letters.batch)));
-        brokers.ask(leader, new ProduceRequest(null, ALL_REPLICAS, TIMEOUT_MS, List.of(data)), response ->
-                outcome.accept(!(response instanceof ProduceResponse it) ? Errors.NETWORK_EXCEPTION
-                        : it.responses().stream().flatMap(row -> row.partitionResponses().stream())
-                                .map(ProduceResponse.Partition::errorCode)
-                                .findFirst().orElse(Errors.NETWORK_EXCEPTION)));
+        var write = new BatchWrite(topic.name(), topic.id(), index, letters.batch);
+        brokers.ask(leader, write.request(TIMEOUT_MS), response -> {
+            ProduceResponse.Partition result = BatchWrite.result(response);
+            outcome.accept(result == null ? Errors.NETWORK_EXCEPTION : result.errorCode());
+        });
     }
 
     private static boolean isFinal(short error) {

@@ -35,13 +35,13 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
+import moldau.wire.conversation.BatchWrite;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
-import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.record.RemoteRecord;
 import org.slf4j.Logger;
@@ -53,7 +53,6 @@ final class CatalogTopic {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogTopic.class);
     private static final String NAME = TieringSettings.METADATA_TOPIC;
     private static final int CREATE_VERSION = 7;
-    private static final short ALL_REPLICAS = -1;
     private static final int WAIT_MS = 500;
     private static final int FETCH_BYTES = 1 << 20;
     private static final int WRITE_MS = 20_000;
@@ -278,13 +277,10 @@ final class CatalogTopic {
             shard.loop().insist(() -> done.accept(false));
             return;
         }
-        var data = ProduceRequest.Topic.DEFAULT.withName(NAME).withTopicId(topic.id())
-                .withPartitionData(List.of(new ProduceRequest.Partition(index, batch(records))));
-        ways.writing.ask(topic.partition(index).leader(),
-                new ProduceRequest(null, ALL_REPLICAS, WRITE_MS, List.of(data)),
+        var write = new BatchWrite(NAME, topic.id(), index, batch(records));
+        ways.writing.ask(topic.partition(index).leader(), write.request(WRITE_MS),
                 response -> {
-                    ProduceResponse.Partition row = !(response instanceof ProduceResponse it) ? null : it.responses()
-                            .stream().flatMap(each -> each.partitionResponses().stream()).findFirst().orElse(null);
+                    ProduceResponse.Partition row = BatchWrite.result(response);
                     if (row != null && row.errorCode() == Errors.NONE && feeds.get(index) == feed) {
                         feed.waiting.add(new Written(
                                 row.baseOffset() + records.size(), shard.clock().nowMs() + READ_BACK_MS, done));

@@ -18,10 +18,10 @@ import moldau.wire.batch.Batches;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
+import moldau.wire.conversation.BatchWrite;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
@@ -131,9 +131,8 @@ final class SchemaLog {
             batch = builder.build(Head.DEFAULT);
         }
         ConditionalBatch.expect(batch, offset);
-        var topic = new ProduceRequest.Topic(TOPIC, place.topicId, List.of(new ProduceRequest.Partition(0, batch)));
-        var answer = (ProduceResponse) ask(place, new ProduceRequest(null, (short) -1, ANSWER_MS, List.of(topic)));
-        ProduceResponse.Partition result = answer.responses().getFirst().partitionResponses().getFirst();
+        var write = new BatchWrite(TOPIC, place.topicId, 0, batch);
+        ProduceResponse.Partition result = BatchWrite.result(ask(place, write.request(ANSWER_MS)));
         if (result.errorCode() == ConditionalBatch.NOT_THERE) return false;
         if (result.errorCode() == Errors.INVALID_RECORD) {
             throw new Refused(Errors.INVALID_RECORD, "topic " + TOPIC,

@@ -1,18 +1,19 @@
 package moldau.streams.engine.snapshot;
 
+import moldau.base.Allowance;
+
 /// Spaces out what all connections of an instance send. What was not used is not saved up, but for a moment's worth.
 final class ByteAllowance {
-    private static final long SECOND_NANOS = 1_000_000_000;
     /// A thread sleeps longer than it asks to, and may make up for that.
-    private static final long SLACK_NANOS = 20_000_000;
+    private static final double SLACK_SECONDS = 0.02;
 
     private final long perSecond;
-    private long freeAtNanos;
+    private final Allowance allowance;
 
     /// @param perSecond negative for no limit
     ByteAllowance(long perSecond, long nowNanos) {
         this.perSecond = perSecond;
-        this.freeAtNanos = nowNanos;
+        this.allowance = Allowance.empty(Math.max(0, perSecond), SLACK_SECONDS, nowNanos);
     }
 
     /// So that a slow line is never silent for long.
@@ -24,8 +25,7 @@ final class ByteAllowance {
     /// @return how long to wait before these bytes go
     synchronized long take(int bytes, long nowNanos) {
         if (perSecond < 0) return 0;
-        if (freeAtNanos - nowNanos < -SLACK_NANOS) freeAtNanos = nowNanos - SLACK_NANOS;
-        freeAtNanos += bytes * SECOND_NANOS / perSecond;
-        return Math.max(0, freeAtNanos - nowNanos);
+        allowance.take(bytes, nowNanos);
+        return Math.round(allowance.debtSeconds(nowNanos) * 1e9);
     }
 }
