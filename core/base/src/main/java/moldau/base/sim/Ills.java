@@ -18,6 +18,7 @@ public final class Ills {
     private Path astray;
     private long astrayBy;
     private long sizeBytes = TEBIBYTE;
+    private int blockBytes = 1;
     private boolean failsReads;
     private boolean failsWrites;
     private boolean gone;
@@ -43,6 +44,17 @@ public final class Ills {
 
     long sizeBytes() {
         return sizeBytes;
+    }
+
+    /// Space is given out in blocks: on a full disk a file may still grow to the end of its last block.
+    public Ills blockBytes(int bytes) {
+        blockBytes = bytes;
+        return this;
+    }
+
+    /// How many bytes are left in the last block of a file of this size.
+    long slackBytes(long fileBytes) {
+        return Math.floorMod(-fileBytes, blockBytes);
     }
 
     /// Reads that touch `[from, to)` of `path` fail (EIO).

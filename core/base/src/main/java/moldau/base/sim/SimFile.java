@@ -38,7 +38,7 @@ final class SimFile implements Disk.File {
         assert !closed : "written after close: " + path;
         disk.ills().checkWrite(path, position, bytes.remaining());
         if (!bytes.hasRemaining()) return;
-        long growth = Math.max(0, position + bytes.remaining() - size());
+        long growth = Math.max(0, position + bytes.remaining() - size() - disk.ills().slackBytes(size()));
         int fits = (int) Math.min(bytes.remaining(),
                 bytes.remaining() - Math.max(0, growth - disk.usableBytes()));
         if (fits > 0) {

@@ -10,6 +10,7 @@ final class DiskHarm {
     private static final int SLOWER_TIMES = 8;
     /// A slow disk stays slow for longer than other things last.
     private static final int SLOW_DISK_TIMES = 4;
+    private static final int BLOCK_BYTES = 4096;
     private static final long LOOK_NANOS = 200_000_000L;
 
     private final Stage stage;
@@ -56,7 +57,10 @@ final class DiskHarm {
                 SimDisk disk = disk(fault, machine);
                 long used = disk.totalBytes() - disk.usableBytes();
                 stage.starts().diskIsFull(machine.host());
-                disk.ills().sizeBytes(used + fault.other() % 4096);
+                // With blocks, a segment goes on growing while its new index or the next segment finds no room.
+                boolean hasBlocks = stage.profile().shape().isEverything() && fault.other() % 4 > 0;
+                if (hasBlocks) disk.ills().blockBytes(BLOCK_BYTES).sizeBytes(used / 2);
+                else disk.ills().blockBytes(1).sizeBytes(used + fault.other() % BLOCK_BYTES);
                 aftermath.lasting(fault, machine, () -> disk.ills().emptied());
             }
             case FAIL_READ, FAIL_WRITE, UNPLUG -> {

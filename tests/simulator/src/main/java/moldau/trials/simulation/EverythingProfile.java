@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import moldau.base.sim.Chance;
 import moldau.base.sim.Weather;
@@ -20,7 +21,9 @@ final class EverythingProfile {
     private static final long CALM_NANOS = 2 * SECOND;
     /// A job or a segment that waits for a time waits longer by as much as a clock was set back.
     private static final int CLOCK_JUMP_MS_MAX = 2000;
+    private static final int ONE_IN_CRASHES = 6;
     private static final int WEEK_MS = 604_800_000;
+    private static final int SEQUELS_FROM = 1_250_000;
     private static final int OPERATIONS_FROM = 1_300_000;
     private static final int SERVICE_FAULTS_FROM = 1_400_000;
 
@@ -108,7 +111,10 @@ final class EverythingProfile {
         faults.addAll(Fault.changes(seed, troubles, nanos));
         faults.addAll(Fault.sicknesses(seed, troubles, nanos));
         faults.addAll(Fault.strains(seed, troubles, nanos));
-        faults.addAll(Fault.tendings(seed, profile, nanos));
+        for (Fault each : Fault.tendings(seed, profile, nanos)) {
+            faults.add(each);
+            sequel(seed, profile, each).filter(next -> next.atNanos() < nanos).ifPresent(faults::add);
+        }
         faults.addAll(Fault.drawn(seed, "operation", OPERATIONS_FROM, some(PartitionOperator.KINDS, chance),
                 300 << chance.below(3), troubles, nanos));
         faults.addAll(Fault.drawn(seed, "service", SERVICE_FAULTS_FROM, some(FaultKind.OF_SERVICES, chance),
@@ -116,6 +122,21 @@ final class EverythingProfile {
         faults.replaceAll(each -> new Fault(each.number(), each.kind(), CALM_NANOS + each.atNanos(), each.lastsNanos(),
                 each.victim(), each.kind() == FaultKind.JUMP_CLOCK ? each.other() % CLOCK_JUMP_MS_MAX : each.other()));
         return faults;
+    }
+
+    /// Faults at random times seldom meet a deletion that has not reached all disks, replicas and the object store.
+    /// So some deletions are followed at once by a crash, or by a reassignment of the same partition.
+    private static Optional<Fault> sequel(long seed, Profile profile, Fault fault) {
+        var chance = new Chance(seed, "sequel", fault.number());
+        int number = SEQUELS_FROM + fault.number() % (OPERATIONS_FROM - SEQUELS_FROM);
+        long atNanos = fault.atNanos() + chance.tail(SECOND / 20);
+        boolean deletesRecords = fault.kind() == FaultKind.DELETE_RECORDS;
+        if (fault.kind() == FaultKind.RENEW || deletesRecords && chance.below(ONE_IN_CRASHES) == 0) {
+            int machine = chance.below(profile.shape().machines());
+            return Optional.of(new Fault(number, FaultKind.KILL, atNanos, SECOND / 5, machine, 0));
+        }
+        if (!deletesRecords || chance.below(2) == 0) return Optional.empty();
+        return Optional.of(new Fault(number, FaultKind.REPLICATE, atNanos, 0, fault.victim(), chance.below(1 << 8)));
     }
 
     /// Whether a fault is for [Everything] to carry out.
