@@ -38,7 +38,7 @@ mutate() { # PATCH DIR: builds the classes it changes into DIR/classes
   done
   (cd "$2/src" && patch -s -p1) < "$1" || return 1
   find "$2/src" -name '*.java' > "$2/sources"
-  "$JDK/bin/javac" -nowarn -proc:none -parameters --release 25 -cp "$TRIALS" -d "$2/classes" "@$2/sources"
+  "$JDK/bin/javac" -nowarn -proc:none -parameters --release 25 -cp "$TRIALS:$LIB/s3/*" -d "$2/classes" "@$2/sources"
 }
 
 # A few seeds are over before the second compiler's work pays.
