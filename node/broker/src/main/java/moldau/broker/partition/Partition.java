@@ -49,6 +49,8 @@ public final class Partition {
     private boolean leadingThrottled;
     private boolean followingThrottled;
     private boolean gathered;
+    /// The start that a crash would bring back while a higher one is on its way into the checkpoint.
+    private long checkpointedStart = Long.MAX_VALUE;
     /// None while it is here.
     private short goneError = Errors.NONE;
     /// To another directory; null for none.
@@ -306,7 +308,7 @@ public final class Partition {
             watchers.news();
         }
         if (isReadyToJoin(replica.id())) shard.joins().ready(this, replica.id());
-        if (!startWaiters.isEmpty()) startWaiters.reached(lowWatermark());
+        answerStartWaiters();
     }
 
     /// Whether a follower has all that is committed and nothing that is deleted, so that it may be called in sync.
@@ -363,7 +365,7 @@ public final class Partition {
             moved();
             watchers.news();
         }
-        if (leading != null && !startWaiters.isEmpty()) startWaiters.reached(lowWatermark());
+        answerStartWaiters();
         if (onSynced != null) onSynced.run();
     }
 
@@ -391,7 +393,7 @@ public final class Partition {
 
     /// The least start among the logs of all replicas that live; -1 while that is not known.
     public long lowWatermark() {
-        return leading.lowWatermark(log.tier().confirmedStart(), id -> {
+        return leading.lowWatermark(confirmedStart(), id -> {
             BrokerImage broker = shard.image().broker(id);
             return broker != null && !broker.fenced();
         });
@@ -428,8 +430,27 @@ public final class Partition {
     }
 
     private void startAt(long offset) {
+        long before = log.earliestOffset();
         log.raiseStart(offset);
         if (log.tier().isStartUnflushed()) syncing.now();
+        if (log.earliestOffset() == before || log.settings().tiering().isOn()) return;
+        checkpointedStart = Math.min(checkpointedStart, before);
+        shard.startRose(this);
+    }
+
+    /// `log-start-offset-checkpoint` has this start now.
+    public void startCheckpointed(long offset) {
+        checkpointedStart = offset < log.tier().deletedBefore() ? offset : Long.MAX_VALUE;
+        answerStartWaiters();
+    }
+
+    /// The start that this replica reports to its leader and to DeleteRecords. A crash does not take it back.
+    public long confirmedStart() {
+        return Math.min(checkpointedStart, log.tier().confirmedStart());
+    }
+
+    private void answerStartWaiters() {
+        if (leading != null && !startWaiters.isEmpty()) startWaiters.reached(lowWatermark());
     }
 
     /// Whether `offset` is one of the partition's that only its [#tier] has.

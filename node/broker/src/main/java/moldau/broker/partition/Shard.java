@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import moldau.base.Clock;
 import moldau.base.LogDir;
@@ -41,6 +42,7 @@ public final class Shard {
     private long imageEnd;
     private Joins joins = (_, _) -> {};
     private Suspicions scrubbing;
+    private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
 
     /// Hears of followers that have all that is committed and are not counted as in sync.
@@ -146,6 +148,15 @@ public final class Shard {
     /// Who looks for rot; before anything is read.
     public void scrubbing(Suspicions scrubbing) {
         this.scrubbing = scrubbing;
+    }
+
+    /// Who writes the start of a log into its checkpoint when it has risen, and then tells the partition.
+    public void starts(Consumer<Partition> starts) {
+        this.starts = starts;
+    }
+
+    void startRose(Partition partition) {
+        starts.accept(partition);
     }
 
     Tier tierOf(Partition partition) {

@@ -52,10 +52,10 @@ final class Followed extends FetchSession.Member implements Copy {
                 ? Math.min(unthrottledMax, partition.shard().throttles().following().portionBytes()) : unthrottledMax;
         Log log = partition.log();
         isAsked = true;
-        boolean same = fetchOffset == log.endOffset() && startOffset == log.tier().confirmedStart()
+        boolean same = fetchOffset == log.endOffset() && startOffset == partition.confirmedStart()
                 && latestEpoch == log.latestEpoch() && bytes == bytesMax;
         fetchOffset = log.endOffset();
-        startOffset = log.tier().confirmedStart();
+        startOffset = partition.confirmedStart();
         latestEpoch = log.latestEpoch();
         bytes = bytesMax;
         return !same;

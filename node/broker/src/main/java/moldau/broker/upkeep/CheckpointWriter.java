@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.LogDir;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.broker.storage.CheckpointNotes;
@@ -47,6 +48,11 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         work.run(this, () -> write(of, kind, shard, note), answerOn, failure -> {
             if (failure != null) failures.failed(of, failure);
         });
+    }
+
+    @Override
+    public void whenWritten(Loop loop, Task task) {
+        work.run(this, () -> {}, loop, _ -> task.run());
     }
 
     /// In the lane of this object only.

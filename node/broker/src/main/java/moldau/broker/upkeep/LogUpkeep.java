@@ -1,10 +1,15 @@
 package moldau.broker.upkeep;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.base.LogDir;
+import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerLogSettings;
@@ -27,6 +32,8 @@ public final class LogUpkeep implements Component {
     private final Notes notes;
     private final Pace pace;
     private final Compactor compacting;
+    private final Set<Partition> risen = new LinkedHashSet<>();
+    private boolean isNotingStarts;
     private boolean stopped;
 
     /// How often, in milliseconds.
@@ -61,6 +68,9 @@ public final class LogUpkeep implements Component {
         List<LogDir> places();
 
         void note(LogDir directory, Logs.Checkpoint kind, int shard, Map<TopicPartition, Long> offsets);
+
+        /// Runs `task` on `loop` when all that was noted before is written, or has found the disk full.
+        void whenWritten(Loop loop, Task task);
     }
 
     /// @param compacting null where `log.cleaner.enable` is false
@@ -75,6 +85,7 @@ public final class LogUpkeep implements Component {
     /// On the shard's loop.
     @Override
     public void start() {
+        shard.starts(this::startRose);
         every(pace.retentionFirst(), pace.retention(), this::retention);
         every(pace.highWatermarks(), pace.highWatermarks(), this::noteHighWatermarks);
         every(pace.recoveryPoints(), pace.recoveryPoints(), this::noteRecoveryPoints);
@@ -168,6 +179,28 @@ public final class LogUpkeep implements Component {
 
     private void noteRecoveryPoints() {
         note(Logs.Checkpoint.RECOVERY_POINT, partition -> partition.log().recoveryPoint());
+    }
+
+    /// Records that were deleted on request must not come back after a crash, so this does not wait for the clock. All
+    /// starts that rise in one turn, or during one write, are written together.
+    private void startRose(Partition partition) {
+        risen.add(partition);
+        if (isNotingStarts) return;
+        isNotingStarts = true;
+        shard.loop().atTurnEnd(this::noteRisenStarts);
+    }
+
+    private void noteRisenStarts() {
+        isNotingStarts = !risen.isEmpty() && !stopped;
+        if (!isNotingStarts) return;
+        var starts = new LinkedHashMap<Partition, Long>();
+        for (Partition each : risen) starts.put(each, each.log().tier().deletedBefore());
+        risen.clear();
+        noteStartOffsets();
+        notes.whenWritten(shard.loop(), () -> {
+            starts.forEach(Partition::startCheckpointed);
+            noteRisenStarts();
+        });
     }
 
     private void noteStartOffsets() {

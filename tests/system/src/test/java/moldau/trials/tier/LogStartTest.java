@@ -3,6 +3,7 @@ package moldau.trials.tier;
 import static moldau.trials.tier.TierClients.SEGMENT;
 import static moldau.trials.tier.TierClients.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Deleted records stay deleted when an idle partition gets a leader that did not see them go.
+/// Deleted records stay deleted after a crash, and when an idle partition gets a leader that did not see them go.
 class LogStartTest {
     private static final int CONTROLLER_PORT = FreePort.next();
 
@@ -66,6 +67,20 @@ class LogStartTest {
                 Optional.of(new NewPartitionReassignment(List.of(2))))).all().get();
         await("the reassignment", () -> clients.admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic)
                 .partitions().getFirst().replicas().stream().allMatch(each -> each.id() == 2));
+    }
+
+    @Test
+    void deleteRecordsIsAnsweredWhenEveryReplicaHasTheNewStartOnDisk() throws Exception {
+        clients.create(new NewTopic("tiered", Map.of(0, List.of(1, 2))));
+        clients.create(new NewTopic("plain", Map.of(0, List.of(1, 2))), "remote.storage.enable", "false");
+        for (String topic : List.of("tiered", "plain")) {
+            clients.write(topic, 0, 10);
+            deleteBefore(topic, 7);
+        }
+        for (Path node : List.of(dir.resolve("node1"), dir.resolve("node2"))) {
+            assertTrue(Files.readAllLines(node.resolve("log-start-offset-checkpoint")).contains("plain 0 7"));
+            assertTrue(Files.readAllLines(node.resolve("tiered-0/moldau-tier-start")).contains("start_offset: 7"));
+        }
     }
 
     @Test
