@@ -4,9 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import moldau.base.fault.Malformed;
 
 /// Blocks of segments that are downloaded before their reader asks, so that one reader has several requests under way.
 /// A block is handed out once, and counts against one limit for the node until then. For all threads.
@@ -20,7 +21,32 @@ final class ReadAhead {
     private final Map<String, Block> blocks = new LinkedHashMap<>();
     private long bytes;
 
-    private record Block(FutureTask<ByteBuffer> download, int bytes, long plannedMs) {}
+    /// Is downloaded by the first thread that runs it.
+    private static final class Block implements Runnable {
+        final CompletableFuture<ByteBuffer> content = new CompletableFuture<>();
+        final int bytes;
+        final long plannedMs;
+        private final Supplier<ByteBuffer> download;
+        private final AtomicBoolean isBegun = new AtomicBoolean();
+
+        Block(Supplier<ByteBuffer> download, int bytes, long plannedMs) {
+            this.download = download;
+            this.bytes = bytes;
+            this.plannedMs = plannedMs;
+        }
+
+        @Override
+        public void run() {
+            if (isBegun.getAndSet(true)) return;
+            try {
+                content.complete(download.get());
+            } catch (StoreFault | Malformed _) {
+                // The failure may be old when the reader comes. It tries again, and reports what happens then.
+            } finally {
+                content.complete(null);
+            }
+        }
+    }
 
     ReadAhead(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -34,13 +60,13 @@ final class ReadAhead {
         for (Iterator<Block> oldest = blocks.values().iterator(); bytes + size > bytesMax; oldest.remove()) {
             Block block = oldest.hasNext() ? oldest.next() : null;
             // A download that is under way holds its memory whether or not it is counted.
-            if (block == null || nowMs - block.plannedMs < KEPT_MS || !block.download.isDone()) return null;
+            if (block == null || nowMs - block.plannedMs < KEPT_MS || !block.content.isDone()) return null;
             bytes -= block.bytes;
         }
-        var block = new Block(new FutureTask<>(download::get), size, nowMs);
+        var block = new Block(download, size, nowMs);
         blocks.put(key, block);
         bytes += size;
-        return block.download;
+        return block;
     }
 
     /// Waits for the download, or does it if no thread has begun it.
@@ -53,16 +79,7 @@ final class ReadAhead {
             if (block == null) return null;
             bytes -= block.bytes;
         }
-        block.download.run();
-        try {
-            return block.download.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Error error) throw error;
-            // The failure may be old. The caller tries again, and reports what happens then.
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoreFault("interrupted while waiting for " + key, e);
-        }
+        block.run();
+        return block.content.join();
     }
 }
