@@ -51,6 +51,6 @@ final class ClusterExtensions {
         out.println("The moldau.* settings are kept, and apply again on every node that returns to Moldau.");
         out.println(isBlocked
                 ? "Do not switch yet: Apache Kafka cannot serve all records of the compacted topics in remote storage."
-                : "Nothing else keeps a node from running Apache Kafka 4.4.");
+                : "If you accept these changes, you can switch the nodes to Apache Kafka 4.4.");
     }
 }
