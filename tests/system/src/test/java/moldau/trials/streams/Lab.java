@@ -66,11 +66,6 @@ final class Lab implements AutoCloseable {
         return new Lab(home, () -> { }, node.bootstrap());
     }
 
-    /// On the same node, with new clients.
-    static Lab beside(Lab other) {
-        return new Lab(other.home, () -> { }, other.address);
-    }
-
     /// On a node of Apache Kafka.
     static Lab apaches(Path home) {
         Member node = lone(Member.Make.APACHE, home);

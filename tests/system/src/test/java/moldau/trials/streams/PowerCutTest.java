@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import moldau.client.Admin;
@@ -23,6 +24,7 @@ import moldau.streams.KafkaStreams;
 import moldau.streams.engine.store.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The machine of an application loses its power while the application restores, commits and takes snapshots. What is
@@ -51,6 +53,7 @@ class PowerCutTest {
     }
 
     @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theStateIsTheFoldOfTheChangelog() throws Exception {
         assumeTrue(LoopDisk.isPossible(), "a loop device needs root");
         try (Lab opened = Lab.ours(home); LoopDisk mounted = new LoopDisk(home)) {

@@ -163,9 +163,7 @@ class TrustedStateTest {
         assertEquals(ROWS, run(global("global"), settings, ROWS));
         lab.admin().deleteTopic("global");
         lab.create("global", 1);
-        try (Lab another = Lab.beside(lab)) {
-            Tables.fill(another, "global", 2 * ROWS, 3 * ROWS + 1);
-        }
+        Tables.fill(lab, "global", 2 * ROWS, 3 * ROWS + 1);
         assertEquals(ROWS + 1, run(global("global"), settings, ROWS + 1));
     }
 

@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.client.consumer.ConsumerRecord;
@@ -22,6 +25,7 @@ import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.store.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +43,11 @@ class KilledAtEachStepTest {
     private List<ConsumerRecord<byte[], byte[]>> changelog;
     /// The content of the stores by the length of the changelog.
     private final Map<Integer, List<String>> folds = new HashMap<>();
+    /// What has been checked. Most steps change only one of the directories.
+    private final Set<List<Object>> checked = new HashSet<>();
 
     @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theStateIsTheFoldOfTheChangelog() throws Exception {
         Path images = runProgram();
         changelog = SteppedProgram.read(home.resolve("changelog"));
@@ -106,15 +113,38 @@ class KilledAtEachStepTest {
         folds.put(committed, fold);
         SnapshotArchive archive = new SnapshotArchive(image.resolve(SteppedProgram.ARCHIVE), -1);
         List<ArchivedSnapshot> snapshots = archive.of(SteppedProgram.TASK);
-        if (!snapshots.isEmpty()) SteppedProgram.install(archive, snapshots.getFirst(), image.resolve("third"));
+        if (!snapshots.isEmpty()) {
+            ArchivedSnapshot latest = snapshots.getFirst();
+            Map<Path, Integer> its = files(image.resolve(SteppedProgram.ARCHIVE));
+            its.keySet().removeIf(each -> !latest.hashes().contains(each.getFileName().toString()));
+            if (checked.add(List.of(committed, latest, its))) {
+                SteppedProgram.install(archive, latest, image.resolve("third"));
+            }
+        }
         for (String each : List.of(SteppedProgram.FIRST, SteppedProgram.SECOND, "third")) {
             Path state = image.resolve(each);
-            if (Files.exists(state)) assertEquals(fold, contentAfterRestore(state, committed, nowMs), each);
+            if (!Files.exists(state)) continue;
+            new SnapshotFolder(state).recover(List.of(SteppedProgram.TASK));
+            if (checked.add(List.of(committed, files(state.resolve(SteppedProgram.TASK.toString()))))) {
+                assertEquals(fold, contentAfterRestore(state, committed, nowMs), each);
+            }
         }
     }
 
+    /// All files with a hash of their content, and all directories.
+    private static Map<Path, Integer> files(Path tree) throws IOException {
+        Map<Path, Integer> files = new HashMap<>();
+        if (!Files.exists(tree)) return files;
+        try (Stream<Path> all = Files.walk(tree)) {
+            for (Path each : all.toList()) {
+                int hash = Files.isDirectory(each) ? 0 : Arrays.hashCode(Files.readAllBytes(each));
+                files.put(tree.relativize(each), hash);
+            }
+        }
+        return files;
+    }
+
     private List<String> contentAfterRestore(Path state, int committed, long nowMs) throws IOException {
-        new SnapshotFolder(state).recover(List.of(SteppedProgram.TASK));
         StreamTask task = SteppedProgram.bench(state).task(AnyChanges.topology(false));
         try {
             for (StreamTask.ChangelogState each : task.changelogs()) assertTrue(each.lastOffset() < committed);
