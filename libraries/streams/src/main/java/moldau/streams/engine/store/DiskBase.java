@@ -499,7 +499,8 @@ final class DiskBase {
         WHOLE,
         /// If changes were made at once, those who need exactly what was committed must not trust it.
         ABANDONED,
-        DELETED
+        /// Nothing more is written, because it is corrupt or about to be deleted.
+        UNFLUSHED
     }
 
     /// As [StoreFiles#hurry].
@@ -517,7 +518,7 @@ final class DiskBase {
 
     /// Closes the database and deletes its directory.
     void destroy() {
-        end(End.DELETED);
+        end(End.UNFLUSHED);
         try {
             DiskFamilies.delete(directory);
         } catch (IOException failed) {
@@ -530,9 +531,10 @@ final class DiskBase {
         long stamp = open.writeLock();
         try {
             if (closed) return;
-            End how = errors.isGivenUp() ? End.DELETED : end;
+            // A corrupt database may refuse to flush. Its commits are in the write-ahead log.
+            End how = errors.isCorrupt() ? End.UNFLUSHED : end;
             try {
-                if (how != End.DELETED) settle();
+                if (how != End.UNFLUSHED) settle();
                 finish(how);
             } finally {
                 closed = true;
@@ -555,7 +557,7 @@ final class DiskBase {
                     if (!isHurried) families.flush();
                 }
                 case ABANDONED -> families.flush();
-                case DELETED -> db.setDBOptions(MutableDBOptions.builder()
+                case UNFLUSHED -> db.setDBOptions(MutableDBOptions.builder()
                         .setAvoidFlushDuringShutdown(true).build());
             }
         } catch (RocksDBException failed) {

@@ -24,9 +24,8 @@ final class DiskErrors {
         return store;
     }
 
-    /// Whether the files are about to be deleted, so that nothing more needs to be written to them.
-    boolean isGivenUp() {
-        return isCorrupt && recovery.isRebuildable();
+    boolean isCorrupt() {
+        return isCorrupt;
     }
 
     /// @param what was tried, such as "read"
