@@ -35,21 +35,25 @@ class GuideExamplesTest {
     @Test
     void aNodeMovesFromApacheKafkaAndBack() throws Exception {
         installApacheKafka();
-        reader.export("MOLDAU_BROKERS", "localhost:9092");
         reader.save("server.properties", Files.readString(Page.ROOT.resolve("config/server.properties")));
         reader.type("bin/kafka-storage.sh format --standalone -t 9dJzQ0b1RkOTm3Yx5c7L2g -c server.properties");
         reader.type("\"$KAFKA_HOME/bin/kafka-server-start.sh\" server.properties");
-        reader.type("./moldau topic create moved && echo 'from Kafka' | ./moldau produce moved");
+        reader.type("./moldau topic create moved -b localhost:9092");
+        produce("from Kafka");
 
         for (String command : PageSession.commands(Page.of("docs/get-started/migrate-from-kafka.md"))) {
             // The page leaves it to the reader how to stop Apache Kafka.
             if (command.contains("moldau server start")) reader.stop("kafka-server-start.sh");
-            if (command.contains("moldau server stop")) reader.type("echo 'from Moldau' | ./moldau produce moved");
+            if (command.contains("moldau server stop")) produce("from Moldau");
             reader.type(command);
         }
 
-        reader.type("./moldau consume moved --from-beginning --exit");
+        reader.type("./moldau consume moved --from-beginning --exit -b localhost:9092");
         assertEquals("from Kafka\nfrom Moldau\n", reader.output("consume moved"));
+    }
+
+    private void produce(String value) throws Exception {
+        reader.type("echo '" + value + "' | ./moldau produce moved -b localhost:9092");
     }
 
     /// Apache Kafka's jars are on the class path of the tests, but its scripts are not.

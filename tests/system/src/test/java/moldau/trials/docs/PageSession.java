@@ -162,6 +162,10 @@ final class PageSession implements AutoCloseable {
 
     @Override
     public void close() {
-        stop("");
+        try {
+            stop("");
+        } finally {
+            runs.forEach(run -> run.process().destroyForcibly());
+        }
     }
 }
