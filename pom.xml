@@ -62,6 +62,7 @@
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <google-common-protos.version>2.85.0</google-common-protos.version>
     <gson.version>2.15.0</gson.version>
     <msgpack.version>0.9.12</msgpack.version>
     <rocksdb.version>10.1.3</rocksdb.version>
@@ -153,6 +154,9 @@
         </exclusions>
       </dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency>
+        <groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>${google-common-protos.version}</version>
+      </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId><version>${protobuf.version}</version>
         <exclusions>

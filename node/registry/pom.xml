@@ -23,6 +23,7 @@
     <dependency><groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
+    <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId></dependency>

@@ -238,6 +238,7 @@ class RegistryTest {
         assertEquals("40402", ask("GET /subjects/old-value/versions/9"));
         assertEquals("42203", ask("PUT /config", "{'compatibility':'SOME'}"));
         assertEquals("42204", ask("PUT /mode", "{'mode':'SOME'}"));
+        assertEquals("404", ask("GET /associations/resources/-/orders?resourceType=topic"));
         assertEquals("405", ask("PUT /subjects", "{}"));
         try (var socket = new Socket("127.0.0.1", URI.create(server.consoleAddress().orElseThrow()).getPort())) {
             socket.getOutputStream().write(("DELETE /subjects/old-value HTTP/1.0\r\nHost: 127.0.0.1\r\n"

@@ -17,7 +17,7 @@ final class RecordSearch {
     }
 
     boolean wants(Received record) {
-        return wanted == null || wanted.test(RecordDecoder.readable(record, decoder.key(record),
+        return wanted == null || wanted.test(RecordDecoder.searchable(record, decoder.key(record),
                 decoder.value(record)));
     }
 

@@ -16,8 +16,10 @@ import moldau.registry.rule.RegistryError;
 
 /// Hands the paths of the schema registry's API on to it.
 public final class RegistryRoutes {
+    /// These include the parts of Confluent's API that the registry lacks. Serializers go on after the registry's 404,
+    /// but fail on the console's redirect to its login page.
     private static final List<String> ROOTS = List.of("/subjects", "/schemas", "/config", "/mode", "/compatibility",
-            "/contexts", "/apis");
+            "/contexts", "/apis", "/v1", "/associations", "/dek-registry", "/exporters", "/catalog");
 
     /// The registry as whoever asks may use it.
     @FunctionalInterface

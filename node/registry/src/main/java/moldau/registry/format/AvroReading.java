@@ -17,18 +17,22 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
-/// Avro's bytes as plain JSON: a union is its value, a decimal a number, a time ISO 8601, bytes Base64.
+/// Avro's bytes as plain JSON: a union is its value, a decimal a number, a time ISO 8601, bytes Base64. A value
+/// that does not tell its branch of a union is a [NamedBranch], so that it is encoded to the same bytes again.
 ///
 /// Avro's own readers believe the lengths in a record and load classes that a schema names, which a node must not.
 final class AvroReading {
     /// A list of nulls takes no bytes, however long it says it is.
     private static final int VALUES_MAX = 500_000;
+    /// After so many comparisons, branches are named without asking whether they have to be.
+    private static final int COMPARISONS_MAX = 100_000;
     /// Printing a number takes time by the square of its length.
     static final int DECIMAL_BYTES_MAX = 256;
 
     private final BinaryDecoder in;
     private final int size;
     private int values;
+    private int comparisons;
     /// Of the names of fields and symbols, which take no room in the record.
     private long chars;
 
@@ -67,7 +71,7 @@ final class AvroReading {
             case BYTES -> binary(schema, bytes(in.readLong()));
             case FIXED -> binary(schema, bytes(schema.getFixedSize()));
             case ENUM -> counted(chosen(schema.getEnumSymbols()));
-            case UNION -> value(chosen(schema.getTypes()), depth + 1);
+            case UNION -> union(schema, depth + 1);
             case ARRAY -> list(schema.getElementType(), depth + 1);
             case MAP -> map(schema.getValueType(), depth + 1);
             case RECORD -> {
@@ -78,6 +82,28 @@ final class AvroReading {
                 yield fields;
             }
         };
+    }
+
+    private Object union(Schema union, int depth) throws IOException {
+        Schema branch = chosen(union.getTypes());
+        Object value = value(branch, depth);
+        return tellsItsBranch(union, branch, value) ? value : new NamedBranch(counted(branch.getFullName()), value);
+    }
+
+    private boolean tellsItsBranch(Schema union, Schema branch, Object value) {
+        if (value == null || value instanceof List || value instanceof Boolean) return true;
+        if (value instanceof Map<?, ?> fields && AvroWriting.namedBranch(union, fields) != null) return false;
+        boolean isEarlier = true;
+        for (Schema other : union.getTypes()) {
+            if (other == branch) isEarlier = false;
+            if (other == branch || other.getType() == Schema.Type.NULL) continue;
+            // A union of thousands of types is compared with each of its values.
+            if (++comparisons > COMPARISONS_MAX) return false;
+            // Records that look alike are all named, also the first, so that a reader sees which event it has.
+            boolean areRecords = branch.getType() == Schema.Type.RECORD && other.getType() == Schema.Type.RECORD;
+            if ((isEarlier || areRecords) && AvroWriting.mayTake(other, value)) return false;
+        }
+        return true;
     }
 
     private String counted(String name) {

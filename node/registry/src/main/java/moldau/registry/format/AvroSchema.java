@@ -61,6 +61,22 @@ final class AvroSchema implements ParsedSchema {
         return normalize ? normal(whole) : whole;
     }
 
+    /// Avro's compiler for Java notes in the schema of a class which class its strings have.
+    @Override
+    public boolean isSpellingOf(ParsedSchema stored) {
+        return withoutStringClass(PlainJson.read(identity(true)))
+                .equals(withoutStringClass(PlainJson.read(stored.identity(true))));
+    }
+
+    private static Object withoutStringClass(Object schema) {
+        if (schema instanceof List<?> list) return list.stream().map(AvroSchema::withoutStringClass).toList();
+        if (!(schema instanceof Map<?, ?> map)) return schema;
+        var rest = new LinkedHashMap<Object, Object>(map);
+        rest.remove("avro.java.string");
+        rest.replaceAll((name, each) -> OF_SCHEMAS.contains(name) ? withoutStringClass(each) : each);
+        return rest.size() == 1 && rest.containsKey("type") ? rest.get("type") : rest;
+    }
+
     private static String normal(String text) {
         return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text)), true));
     }

@@ -136,6 +136,17 @@ final class AvroWriting {
     private void union(Schema union, Object value, String path) throws IOException {
         List<Schema> types = union.getTypes();
         IllegalArgumentException why = null;
+        Integer named = presetDepth == 0 && value instanceof Map<?, ?> map ? namedBranch(union, map) : null;
+        IllegalArgumentException whyNotNamed = null;
+        if (named != null) {
+            try {
+                branch(named, types.get(named), ((Map<?, ?>) value).values().iterator().next(), path);
+                return;
+            } catch (IllegalArgumentException e) {
+                // A record or a map may have one key that is also the name of a branch.
+                whyNotNamed = e;
+            }
+        }
         int rounding = -1;
         for (int i = 0; i < types.size(); i++) {
             if (value == null != (types.get(i).getType() == Schema.Type.NULL)) continue;
@@ -155,14 +166,33 @@ final class AvroWriting {
             branch(rounding, types.get(rounding), value, path);
             return;
         }
-        if (presetDepth == 0 && value instanceof Map<?, ?> named && named.size() == 1) {
-            Integer index = union.getIndexNamed((String) named.keySet().iterator().next());
-            if (index != null) {
-                branch(index, types.get(index), named.values().iterator().next(), path);
-                return;
-            }
-        }
+        if (whyNotNamed != null) throw whyNotNamed;
         throw why == null ? misfit(union, value, path) : why;
+    }
+
+    /// The index of the branch that an object with one key names; null if it names none.
+    static Integer namedBranch(Schema union, Map<?, ?> value) {
+        return value.size() == 1 ? union.getIndexNamed((String) value.keySet().iterator().next()) : null;
+    }
+
+    /// Whether this branch of a union could be chosen for a value that [AvroReading] made. Of an object only the keys
+    /// are looked at, because its values would be tried again at every level.
+    static boolean mayTake(Schema branch, Object decoded) {
+        if (decoded instanceof Map<?, ?> fields) {
+            if (branch.getType() != Schema.Type.RECORD) return branch.getType() == Schema.Type.MAP;
+            return fields.keySet().stream().allMatch(name -> branch.getField((String) name) != null)
+                    && branch.getFields().stream().allMatch(each -> fields.containsKey(each.name())
+                            || each.hasDefaultValue() || each.schema().isNullable());
+        }
+        boolean isPrimitive = decoded instanceof Number && !(decoded instanceof BigDecimal);
+        Object value = isPrimitive ? PlainJson.read(PlainJson.write(decoded)) : decoded;
+        if (value instanceof BigDecimal number && rounds(branch, number)) return false;
+        try {
+            write(branch, value);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /// Whether it would be read as another number.

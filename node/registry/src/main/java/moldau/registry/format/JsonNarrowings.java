@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.registry.json.PlainJson;
 
 /// Where a reader's JSON Schema refuses what a writer's allows. In general that cannot be decided: what is not seen
@@ -31,6 +34,12 @@ final class JsonNarrowings {
     private static final List<List<String>> TOGETHER = List.of(List.of("prefixItems", "items", "additionalItems"),
             List.of("if", "then", "else"), List.of("contains", "minContains", "maxContains"),
             List.of("minimum", "exclusiveMinimum"), List.of("maximum", "exclusiveMaximum"));
+    /// Keywords that decide which values are valid. All others, such as `description`, are annotations.
+    private static final Set<String> ASSERTIONS = Stream.of(CHOICES, OPAQUE, DEPENDENCIES, OF_TEXTS, List.of("$ref",
+            "allOf", "not", "type", "const", "enum", "multipleOf", "minimum", "exclusiveMinimum", "maximum",
+            "exclusiveMaximum", "minLength", "maxLength", "prefixItems", "items", "additionalItems", "minItems",
+            "maxItems", "uniqueItems", "minContains", "properties", "patternProperties", "additionalProperties",
+            "required", "minProperties", "maxProperties")).flatMap(List::stream).collect(Collectors.toSet());
     /// The letters with which all that fits a pattern begins.
     private static final Pattern BEGINNING = Pattern.compile("\\^(?>([\\w-]*)(?![?*{]))[^|]*");
 
@@ -73,12 +82,13 @@ final class JsonNarrowings {
 
     private void compare(Object reader, Object writer, String path) {
         step();
-        if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || same(reader, writer, new Pairs())) return;
+        if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || asksTheSame(reader, writer)) return;
         if (Boolean.FALSE.equals(reader)) {
             found.add(path + ": the writer allows this, but the reader does not");
         } else if (open.add(reader, writer)) {
             depth++;
-            byChoices(JsonKeywords.of(reader), merged(JsonKeywords.of(writer)), path);
+            byChoices(unmet(JsonKeywords.of(reader), JsonKeywords.of(writer)), merged(JsonKeywords.of(writer)),
+                    path);
             depth--;
             open.remove(reader, writer);
         }
@@ -93,21 +103,64 @@ final class JsonNarrowings {
         return allows;
     }
 
-    private boolean same(Object one, Object other, Pairs seen) {
+    /// The reader without the parts that the writer has too. Merging the writer's parts would lose some of them.
+    private JsonKeywords unmet(JsonKeywords reader, JsonKeywords writer) {
+        List<?> parts = reader.list("allOf");
+        List<?> unmet = parts.stream()
+                .filter(part -> writer.list("allOf").stream().noneMatch(each -> asksTheSame(part, each))).toList();
+        return unmet.size() == parts.size() ? reader : reader.with("allOf", unmet);
+    }
+
+    /// Whether two schemas, or two lists of them, differ in annotations at most.
+    private boolean asksTheSame(Object one, Object other) {
+        return asksTheSame(one, other, new Pairs());
+    }
+
+    private boolean asksTheSame(Object one, Object other, Pairs seen) {
         step();
         return switch (one) {
             case JsonDocuments.Pointer a when other instanceof JsonDocuments.Pointer b ->
-                    !seen.add(a.target, b.target) || same(a.target, b.target, seen);
-            case Map<?, ?> a when other instanceof Map<?, ?> b -> a.keySet().equals(b.keySet())
-                    && a.keySet().stream().allMatch(name -> same(a.get(name), b.get(name), seen));
-            case List<?> a when other instanceof List<?> b -> {
-                boolean isSame = a.size() == b.size();
-                for (int i = 0; isSame && i < a.size(); i++) isSame = same(a.get(i), b.get(i), seen);
-                yield isSame;
-            }
+                    !seen.add(a.target, b.target) || asksTheSame(a.target, b.target, seen);
+            case Map<?, ?> a when other instanceof Map<?, ?> b -> assertions(a).equals(assertions(b))
+                    && assertions(a).stream().allMatch(it -> isSameKeyword(it, a.get(it), b.get(it), seen));
+            case Map<?, ?> a -> Boolean.TRUE.equals(other) && assertions(a).isEmpty();
+            case Boolean a when other instanceof Map<?, ?> b -> a && assertions(b).isEmpty();
+            case List<?> a when other instanceof List<?> b -> areSame(a, b, (x, y) -> asksTheSame(x, y, seen));
+            case null, default -> same(one, other);
+        };
+    }
+
+    private static Set<Object> assertions(Map<?, ?> schema) {
+        return schema.keySet().stream().filter(ASSERTIONS::contains).collect(Collectors.toSet());
+    }
+
+    /// In a value, and among the names of properties, `description` is no annotation.
+    private boolean isSameKeyword(Object keyword, Object one, Object other, Pairs seen) {
+        if (keyword.equals("const") || keyword.equals("enum")) return same(one, other);
+        boolean hasNames = keyword.equals("properties") || keyword.equals("patternProperties")
+                || DEPENDENCIES.contains(keyword);
+        return hasNames && one instanceof Map<?, ?> a && other instanceof Map<?, ?> b
+                ? areSame(a, b, (x, y) -> asksTheSame(x, y, seen)) : asksTheSame(one, other, seen);
+    }
+
+    private boolean same(Object one, Object other) {
+        step();
+        return switch (one) {
+            case Map<?, ?> a when other instanceof Map<?, ?> b -> areSame(a, b, this::same);
+            case List<?> a when other instanceof List<?> b -> areSame(a, b, this::same);
             case BigDecimal a when other instanceof BigDecimal b -> a.compareTo(b) == 0;
             case null, default -> Objects.equals(one, other);
         };
+    }
+
+    private static boolean areSame(Map<?, ?> a, Map<?, ?> b, BiPredicate<Object, Object> same) {
+        return a.keySet().equals(b.keySet()) && a.keySet().stream().allMatch(it -> same.test(a.get(it), b.get(it)));
+    }
+
+    private static boolean areSame(List<?> a, List<?> b, BiPredicate<Object, Object> same) {
+        boolean areSame = a.size() == b.size();
+        for (int i = 0; areSame && i < a.size(); i++) areSame = same.test(a.get(i), b.get(i));
+        return areSame;
     }
 
     /// A writer and its parts as one. What two of them say differently is said once, so that it allows no less.
@@ -186,7 +239,7 @@ final class JsonNarrowings {
     }
 
     private void kept(String keyword, Map<String, Object> reader, Map<String, Object> writer, String path) {
-        if (reader.containsKey(keyword) && !same(reader.get(keyword), writer.get(keyword), new Pairs())) {
+        if (reader.containsKey(keyword) && !asksTheSame(reader.get(keyword), writer.get(keyword))) {
             found.add(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "different" : "new"));
         }
     }
@@ -198,7 +251,7 @@ final class JsonNarrowings {
             return;
         }
         for (Object value : written) {
-            if (allowed.stream().anyMatch(each -> same(each, value, new Pairs()))) continue;
+            if (allowed.stream().anyMatch(each -> same(each, value))) continue;
             found.add(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
         }
     }

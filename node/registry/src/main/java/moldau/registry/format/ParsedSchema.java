@@ -17,6 +17,20 @@ public interface ParsedSchema {
         return text(normalize);
     }
 
+    /// The text to keep instead of this one if the request asks for normalization; null if the sender's records fit
+    /// this text anyway.
+    default String asNormalizingSenderMeansIt() {
+        return null;
+    }
+
+    /// Whether code that was generated from the stored schema may describe itself with this one. A lookup accepts
+    /// that if no version is equal.
+    ///
+    /// @param stored of the same type
+    default boolean isSpellingOf(ParsedSchema stored) {
+        return false;
+    }
+
     /// As clients ask for it by `?format=`.
     ///
     /// @return null if it has no such form

@@ -1,74 +1,71 @@
 package moldau.registry.format;
 
-import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.squareup.wire.Syntax;
-import com.squareup.wire.schema.Field;
-import com.squareup.wire.schema.internal.parser.EnumConstantElement;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.FieldElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.OneOfElement;
-import com.squareup.wire.schema.internal.parser.OptionElement;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// A text by which `.proto` files are compared. Layout and comments never count. Normalised, neither does the order
-/// of fields, imports and options, nor how a type is named; that of messages does, since payloads go by it.
+/// The texts by which `.proto` files are compared. In the normal form, the order of fields, enums, imports and options
+/// does not count, nor how a type or an option is written. The order of messages does, since records go by it.
 final class ProtoNormalForm {
     private ProtoNormalForm() {}
 
-    /// @param linked the same file, to normalise by; null not to
-    static String of(ProtoFileElement file, FileDescriptor linked) {
-        ProtoFileElement form = linked == null ? file : new ProtoFileElement(file.getLocation(), file.getPackageName(),
-                Objects.requireNonNullElse(file.getSyntax(), Syntax.PROTO_2), sorted(file.getImports(), it -> it),
-                sorted(file.getPublicImports(), it -> it), file.getWeakImports(),
-                types(file.getTypes(), linked::findMessageTypeByName), file.getServices(),
-                file.getExtendDeclarations(), options(file.getOptions()));
-        return form.toSchema().lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("//"))
+    /// The file as it is written, without its layout and comments.
+    static String withoutLayout(ProtoFileElement file) {
+        return file.toSchema().lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("//"))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static List<TypeElement> types(List<TypeElement> types, Function<String, Descriptor> linked) {
-        var messages = new ArrayList<TypeElement>();
-        var enums = new ArrayList<TypeElement>();
-        for (TypeElement each : types) {
-            if (each instanceof EnumElement it) {
-                enums.add(new EnumElement(it.getLocation(), it.getName(), "", options(it.getOptions()),
-                        sorted(it.getConstants(), EnumConstantElement::getTag), it.getReserveds()));
-            } else if (!linked.apply(each.getName()).getOptions().getMapEntry()) {
-                messages.add(message((MessageElement) each, linked.apply(each.getName())));
-            }
-        }
-        messages.addAll(sorted(enums, TypeElement::getName));
-        return messages;
+    static String of(ProtoFile file, ProtoSource.Entries entries) {
+        return ProtoSource.of(ordered(file.described()), entries, new ProtoOptions(file.linked()));
     }
 
-    private static MessageElement message(MessageElement it, Descriptor linked) {
-        List<OneOfElement> oneOfs = it.getOneOfs().stream().map(each -> new OneOfElement(each.getName(), "",
-                fields(each.getFields(), linked), each.getGroups(), options(each.getOptions()), each.getLocation()))
-                .toList();
-        return new MessageElement(it.getLocation(), it.getName(), "",
-                types(it.getNestedTypes(), linked::findNestedTypeByName), options(it.getOptions()), it.getReserveds(),
-                fields(it.getFields(), linked), sorted(oneOfs, OneOfElement::getName), it.getExtensions(),
-                it.getGroups(), it.getExtendDeclarations());
+    /// Only what decides how a message is read.
+    static String ofTypes(ProtoFile file) {
+        return ProtoSource.of(ordered(file.described()), ProtoSource.Entries.HIDDEN, null);
     }
 
-    private static List<FieldElement> fields(List<FieldElement> fields, Descriptor linked) {
-        return sorted(fields, FieldElement::getTag).stream().map(it -> {
-            FieldDescriptor field = linked.findFieldByNumber(it.getTag());
-            Field.Label label = field.isMapField() ? null : it.getLabel();
-            return new FieldElement(it.getLocation(), label, type(field), it.getName(), it.getDefaultValue(),
-                    it.getJsonName(), it.getTag(), "", options(it.getOptions()));
-        }).toList();
+    private static FileDescriptorProto ordered(FileDescriptorProto file) {
+        List<String> imports = sorted(file.getDependencyList(), it -> it);
+        return file.toBuilder().clearDependency().addAllDependency(imports).clearWeakDependency()
+                .clearPublicDependency().addAllPublicDependency(file.getPublicDependencyList().stream()
+                        .map(each -> imports.indexOf(file.getDependency(each))).toList())
+                .clearMessageType().addAllMessageType(messages(file.getMessageTypeList()))
+                .clearEnumType().addAllEnumType(enums(file.getEnumTypeList()))
+                .clearExtension().addAllExtension(fields(file.getExtensionList())).build();
+    }
+
+    private static List<DescriptorProto> messages(List<DescriptorProto> messages) {
+        return messages.stream().map(it -> it.toBuilder()
+                .clearField().addAllField(fields(it.getFieldList()))
+                .clearNestedType().addAllNestedType(messages(it.getNestedTypeList()))
+                .clearEnumType().addAllEnumType(enums(it.getEnumTypeList()))
+                .clearExtension().addAllExtension(fields(it.getExtensionList()))
+                .clearExtensionRange().addAllExtensionRange(sorted(it.getExtensionRangeList(), at -> at.getStart()))
+                .clearReservedRange().addAllReservedRange(sorted(it.getReservedRangeList(), at -> at.getStart()))
+                .clearReservedName().addAllReservedName(sorted(it.getReservedNameList(), name -> name))
+                .build()).toList();
+    }
+
+    private static List<FieldDescriptorProto> fields(List<FieldDescriptorProto> fields) {
+        return sorted(sorted(fields, FieldDescriptorProto::getNumber), FieldDescriptorProto::getExtendee);
+    }
+
+    /// The first value of an enum stays first, because it is the default.
+    private static List<EnumDescriptorProto> enums(List<EnumDescriptorProto> enums) {
+        return sorted(enums, EnumDescriptorProto::getName).stream().map(it -> it.toBuilder()
+                .clearValue().addValue(it.getValue(0))
+                .addAllValue(sorted(it.getValueList().subList(1, it.getValueCount()), value -> value.getNumber()))
+                .clearReservedRange().addAllReservedRange(sorted(it.getReservedRangeList(), at -> at.getStart()))
+                .clearReservedName().addAllReservedName(sorted(it.getReservedNameList(), name -> name))
+                .build()).toList();
     }
 
     /// As a `.proto` file has it, with the package.
@@ -82,10 +79,6 @@ final class ProtoNormalForm {
             case ENUM -> field.getEnumType().getFullName();
             default -> field.getType().name().toLowerCase(Locale.ROOT);
         };
-    }
-
-    private static List<OptionElement> options(List<OptionElement> options) {
-        return sorted(options, OptionElement::getName);
     }
 
     private static <T, K extends Comparable<K>> List<T> sorted(List<T> list, Function<T, K> key) {

@@ -29,14 +29,19 @@ final class ProtobufSchema implements ParsedSchema {
 
     private final String source;
     private final ProtoFileElement parsed;
+    private final boolean isDescriptor;
+    private final ProtoFile resolved;
     private final FileDescriptor file;
     private final Map<String, Descriptor> messages = new LinkedHashMap<>();
     private final JsonFormat.TypeRegistry types;
 
     private ProtobufSchema(String text, SequencedMap<String, String> references) {
-        source = ProtoSource.of(text);
+        var imports = new ProtoImports(references);
+        source = imports.source(text);
+        isDescriptor = !source.equals(text);
         parsed = ProtoDescriptors.parse(source);
-        file = new ProtoImports(references).link("default", parsed);
+        resolved = imports.link("default", parsed);
+        file = resolved.linked();
         collect(file.getMessageTypes());
         types = JsonFormat.TypeRegistry.newBuilder().add(file.getMessageTypes()).build();
     }
@@ -52,20 +57,40 @@ final class ProtobufSchema implements ParsedSchema {
         }
     }
 
-    /// Comments are worth keeping, and the order of fields does no harm.
     @Override
     public String text(boolean normalize) {
-        return source;
+        boolean isNormal = normalize && resolved.isWhole();
+        return isNormal ? ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN_IF_LAST) : source;
     }
 
     @Override
     public String identity(boolean normalize) {
-        return ProtoNormalForm.of(parsed, normalize ? file : null);
+        return normalize && resolved.isWhole() ? text(true) : ProtoNormalForm.withoutLayout(parsed);
+    }
+
+    /// Confluent's serializer for Java declares the entry types of maps in its text, but does not count them when it
+    /// normalizes. Serializers that send a descriptor always count them.
+    @Override
+    public String asNormalizingSenderMeansIt() {
+        if (isDescriptor) return null;
+        String hidden = ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN);
+        return hidden.equals(ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN_IF_LAST)) ? null : hidden;
+    }
+
+    /// Generated code need not keep all options, so for a descriptor only the types are compared.
+    @Override
+    public boolean isSpellingOf(ParsedSchema stored) {
+        ProtoFile other = ((ProtobufSchema) stored).resolved;
+        return isDescriptor ? ProtoNormalForm.ofTypes(resolved).equals(ProtoNormalForm.ofTypes(other))
+                : ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN)
+                        .equals(ProtoNormalForm.of(other, ProtoSource.Entries.HIDDEN));
     }
 
     @Override
     public String formatted(String format) {
-        return format.equals("serialized") ? Base64.getEncoder().encodeToString(file.toProto().toByteArray()) : null;
+        if (!format.equals("serialized")) return null;
+        return Base64.getEncoder().encodeToString(
+                ProtoOptions.withoutUninterpreted(resolved.described()).toByteArray());
     }
 
     @Override

@@ -8,7 +8,12 @@ public sealed interface Decoded {
     /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR` or `MSGPACK`
     /// @param id of its schema; 0 for none
     /// @param isStructure whether it is an object or a list
-    record Text(String text, String format, int id, boolean isStructure) implements Decoded {}
+    /// @param searched what conditions look at: the text without the names of the branches of Avro's unions
+    record Text(String text, String format, int id, boolean isStructure, String searched) implements Decoded {
+        public Text(String text, String format, int id, boolean isStructure) {
+            this(text, format, id, isStructure, text);
+        }
+    }
 
     /// It names a schema that there is not, or does not fit the one that it names. Such may be any bytes.
     record Undecodable(String why) implements Decoded {}

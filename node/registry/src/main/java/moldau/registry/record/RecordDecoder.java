@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import moldau.client.Received;
+import moldau.registry.format.NamedBranch;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
@@ -53,13 +55,22 @@ public final class RecordDecoder {
 
     /// The record with text in the place of what was decoded.
     public static Received readable(Received record, Decoded key, Decoded value) {
-        return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
-                record.appendTime(), bytes(key, record.key()), bytes(value, record.value()), record.headers(),
-                record.leaderEpoch());
+        return with(record, key, value, Decoded.Text::text);
     }
 
-    private static byte[] bytes(Decoded decoded, byte[] otherwise) {
-        return decoded instanceof Decoded.Text it ? it.text().getBytes(StandardCharsets.UTF_8) : otherwise;
+    /// The record as [Where] should see it.
+    public static Received searchable(Received record, Decoded key, Decoded value) {
+        return with(record, key, value, Decoded.Text::searched);
+    }
+
+    private static Received with(Received record, Decoded key, Decoded value, Function<Decoded.Text, String> text) {
+        return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
+                record.appendTime(), bytes(key, text, record.key()), bytes(value, text, record.value()),
+                record.headers(), record.leaderEpoch());
+    }
+
+    private static byte[] bytes(Decoded decoded, Function<Decoded.Text, String> text, byte[] otherwise) {
+        return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
     }
 
     private Decoded decode(Received record, byte[] bytes, SchemaMark part) {
@@ -71,8 +82,9 @@ public final class RecordDecoder {
         if (found.schema == null) return found.failure;
         try {
             Object value = found.schema.decode(payload);
-            return new Decoded.Text(found.schema.isString() ? (String) value : PlainJson.write(value), found.type, id,
-                    value instanceof Map || value instanceof List);
+            String text = found.schema.isString() ? (String) value : PlainJson.write(value);
+            return new Decoded.Text(text, found.type, id, value instanceof Map || value instanceof List,
+                    NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text);
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable("the data does not match schema " + id + ": " + e.getMessage());
         }

@@ -184,7 +184,7 @@ final class ApicurioApi {
         for (List<SchemaDefinition.Use> each : tried) {
             try {
                 SubjectVersion found = call.candidate(subject, sent.withReferences(each), call.flag(CANONICAL))
-                        .existing(false);
+                        .lookUp(false);
                 if (found != null) return found;
             } catch (RegistryError e) {
                 if (e.code() != RegistryError.INVALID_SCHEMA || each == tried.getLast()) throw e;

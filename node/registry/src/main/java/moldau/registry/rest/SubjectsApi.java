@@ -139,7 +139,7 @@ final class SubjectsApi {
         String subject = call.subject(call.path.get(1));
         if (call.subjects().latest(subject, call.flag(DELETED)) == null) throw RegistryError.noSubject(subject);
         SubjectVersion found = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE))
-                .existing(call.flag(DELETED));
+                .lookUp(call.flag(DELETED));
         if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA,
                 "the schema was not found in subject '" + subject + "'");
         return json(call, found);

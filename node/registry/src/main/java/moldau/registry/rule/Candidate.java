@@ -5,8 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.SchemaType;
 import moldau.registry.json.JsonFields;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaDefinition;
@@ -30,6 +33,8 @@ public final class Candidate {
     private final String subject;
     private final String context;
     private final boolean normalize;
+    /// Whether the sender asked for it. A subject's config normalizes without the sender knowing.
+    private final boolean senderNormalizes;
     private final SchemaDefinition sent;
     /// Null until it is needed: a serializer mostly sends just the text that is kept.
     private ParsedSchema parsed;
@@ -40,6 +45,7 @@ public final class Candidate {
         this.cache = cache;
         this.subject = subject;
         this.context = SubjectNames.context(subject);
+        this.senderNormalizes = normalize;
         this.normalize = normalize || SubjectSettings.normalizes(subjects, subject);
         this.sent = new SchemaDefinition(sent.type().toUpperCase(Locale.ROOT), sent.text(),
                 ordered(sent.references().stream().map(this::pinned).toList()), sent.metadata(), sent.ruleSet());
@@ -59,32 +65,72 @@ public final class Candidate {
     }
 
     private ParsedSchema parsed() {
-        if (parsed == null) parsed = cache.parse(sent, context, subjects::version);
+        if (parsed != null) return parsed;
+        parsed = cache.parse(sent, context, subjects::version);
+        String meant = senderNormalizes ? parsed.asNormalizingSenderMeansIt() : null;
+        if (meant != null) parsed = cache.parse(sent.withText(meant), context, subjects::version);
         return parsed;
     }
 
     /// The newest version of the subject that is this schema; null if none is.
     public SubjectVersion existing(boolean withDeleted) {
-        List<SubjectVersion> alike = subjects.versions(subject, withDeleted).reversed().stream()
-                .filter(each -> isAlike(each.definition())).toList();
-        for (SubjectVersion each : alike) if (each.definition().text().equals(sent.text())) return each;
+        List<SubjectVersion> alike = newestFirst(withDeleted, this::isAlike);
+        // An equal text is not enough for a sender that normalizes, since it may count messages in another way.
+        SubjectVersion sameText = withSameText(alike);
+        if (sameText != null && !senderNormalizes) return sameText;
         // The registry that wrote a version may have printed it otherwise than we do.
         String identity = parsed().identity(normalize);
+        if (sameText != null && identity.equals(identity(sameText))) return sameText;
         for (SubjectVersion each : alike) if (identity.equals(identity(each))) return each;
+        if (!sent.references().isEmpty() || !sent.type().equals(SchemaType.AVRO.name())) return null;
+        // A generated Avro class carries one schema with all referenced types in it.
+        return newestFirst(withDeleted, this::hasSameContract).stream()
+                .filter(each -> identity.equals(identity(each))).findFirst().orElse(null);
+    }
+
+    /// As [#existing], or else a version from which the sender's code may have been generated.
+    public SubjectVersion lookUp(boolean withDeleted) {
+        SubjectVersion existing = existing(withDeleted);
+        if (existing != null) return existing;
+        for (SubjectVersion each : newestFirst(withDeleted, this::hasSameContract)) {
+            boolean mayBe = sent.references().isEmpty() && sent.type().equals(SchemaType.AVRO.name())
+                    || Set.copyOf(sent.references()).equals(Set.copyOf(each.definition().references()));
+            ParsedSchema stored = mayBe ? parsed(each) : null;
+            if (stored != null && parsed().isSpellingOf(stored)) return each;
+        }
         return null;
     }
 
-    /// In all but the text. Who sends no metadata or rules means whichever there are.
+    private List<SubjectVersion> newestFirst(boolean withDeleted, Predicate<SchemaDefinition> wanted) {
+        return subjects.versions(subject, withDeleted).reversed().stream()
+                .filter(each -> wanted.test(each.definition())).toList();
+    }
+
+    private SubjectVersion withSameText(List<SubjectVersion> versions) {
+        return versions.stream().filter(each -> each.definition().text().equals(sent.text())).findFirst().orElse(null);
+    }
+
+    /// In all but the text.
     private boolean isAlike(SchemaDefinition other) {
-        return sent.type().equals(other.type()) && sent.references().equals(ordered(other.references()))
+        return hasSameContract(other) && sent.references().equals(ordered(other.references()));
+    }
+
+    /// In type, metadata and rules. Who sends no metadata or rules means whichever there are.
+    private boolean hasSameContract(SchemaDefinition other) {
+        return sent.type().equals(other.type())
                 && (sent.metadata() == null || sent.metadata().equals(other.metadata()))
                 && (sent.ruleSet() == null || sent.ruleSet().equals(other.ruleSet()));
     }
 
-    /// Null if it cannot be parsed, which must not stand in the way of others.
     private String identity(SubjectVersion version) {
+        ParsedSchema stored = parsed(version);
+        return stored == null ? null : stored.identity(normalize);
+    }
+
+    /// Null if it cannot be parsed, which must not stand in the way of others.
+    private ParsedSchema parsed(SubjectVersion version) {
         try {
-            return cache.parse(version.definition(), context, subjects::version).identity(normalize);
+            return cache.parse(version.definition(), context, subjects::version);
         } catch (RegistryError e) {
             return null;
         }

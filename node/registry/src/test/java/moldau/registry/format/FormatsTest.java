@@ -83,7 +83,17 @@ class FormatsTest {
             forward  | {CLOSED,NOT_A,'properties':{'a':{}}} | {CLOSED,NOT_A}
             neither  | {'allOf':[{NOT_A},{CLOSED,'patternProperties':{'^a':{}}}]} | {CLOSED,NOT_A}
             forward  | {'allOf':[{'items':[{}]},{'items':[{},{}],ENDED}]} | {'items':[{}],ENDED}
-            """.replace("CLOSED", "'additionalProperties':false").replace("SEALED", "'unevaluatedProperties':false")
+            both     | {'title':'a','allOf':[{IF_A},{IF_B}]} | {'title':'b','allOf':[{IF_A},{IF_B,'x-owner':'c'}]}
+            backward | {'maxProperties':1,'allOf':[{IF_A},{IF_B}]} | {'allOf':[{IF_B},{IF_A}]}
+            forward  | {'allOf':[{IF_A}]} | {'allOf':[{IF_A},{IF_B}]}
+            both     | {'propertyNames':{'maxLength':3}} | {'propertyNames':{'maxLength':3,'examples':['a']}}
+            both     | {'contains':true} | {'contains':{'$comment':'any'}}
+            neither  | {'const':{'title':'a'}} | {'const':{'title':'b'}}
+            neither  | {'properties':{'title':{'type':'string'}}} | {'properties':{'title':{'type':'null'}}}
+            forward  | {'dependencies':{}} | {'dependencies':{'title':['a']}}
+            """.replace("IF_A", "'if':{'required':['a']},'then':{'required':['c']}")
+            .replace("IF_B", "'if':{'required':['b']},'then':{'required':['d']}")
+            .replace("CLOSED", "'additionalProperties':false").replace("SEALED", "'unevaluatedProperties':false")
             .replace("ENDED", "'additionalItems':false").replace("NOT_A", "'patternProperties':{'^(?!a)':{}}")
             .replace("D7", "'$schema':'http://json-schema.org/draft-07/schema#'")
             .replace("D20", "'$schema':'https://json-schema.org/draft/2020-12/schema'")
@@ -271,6 +281,34 @@ class FormatsTest {
         assertEquals("0.12345678901234568", json(number, hex(number, "0.12345678901234567890", null)));
         ParsedSchema rough = parse(SchemaType.AVRO, "['null','float']");
         assertEquals("0.12345679", json(rough, hex(rough, "0.123456789", null)));
+    }
+
+    @Test
+    void decodedAvroIsEncodedToTheSameBranchAgain() {
+        String event = "{'type':'record','name':'%s','namespace':'shop','fields':[{'name':'order','type':'string'}]}";
+        """
+                [PAID,GONE] | 000237 | {'shop.Paid':{'order':'7'}}
+                [PAID,GONE] | 020237 | {'shop.Gone':{'order':'7'}}
+                ['null',PAID] | 020237 | {'order':'7'}
+                [PAID,{'type':'record','name':'None','fields':[]}] | 000237 | {'order':'7'}
+                [{'type':'map','values':'string'},PAID] | 020237 | {'shop.Paid':{'order':'7'}}
+                [{'type':'map','values':'int'},'int'] | 000206696e740200 | {'map':{'int':1}}
+                ['int','long'] | 0202 | {'long':1}
+                ['int','long'] | 028080808010 | 2147483648
+                ['float','double'] | 02000000000000f83f | {'double':1.5}
+                ['string','bytes'] | 020241 | {'bytes':'QQ=='}
+                ['string','double'] | 02000000000000f87f | {'double':'NaN'}
+                ['string','long'] | 0202 | 1
+                ['string',{'type':'enum','name':'E','symbols':['A']}] | 0200 | {'E':'A'}
+                ['string',{'type':'int','logicalType':'date'}] | 0200 | {'int':'1970-01-01'}
+                """.replace("PAID", event.formatted("Paid")).replace("GONE", event.formatted("Gone")).lines()
+                .map(line -> line.split(" \\| ")).forEach(cells -> {
+                    ParsedSchema union = parse(SchemaType.AVRO, cells[0]);
+                    assertEquals(cells[2], json(union, cells[1]), cells[0]);
+                    assertEquals(cells[1], hex(union, cells[2], null), cells[0]);
+                });
+        Object decoded = avroRecord("{'name':'n','type':['int','long']}").decode(ByteBuffer.wrap(new byte[] {2, 2}));
+        assertEquals("{\"n\":1}", PlainJson.write(NamedBranch.unnamed(decoded)), "what a search sees");
     }
 
     private static ParsedSchema avroRecord(String fields) {

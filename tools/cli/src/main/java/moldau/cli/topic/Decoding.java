@@ -57,9 +57,9 @@ final class Decoding {
         if (decoder == null) return new Printed(record, false, false);
         Decoded key = checked(decoder.key(record), record, "key");
         Decoded value = checked(decoder.value(record), record, "value");
-        Received readable = RecordDecoder.readable(record, key, value);
-        if (!wanted.test(readable)) return null;
-        return decodes ? new Printed(readable, isJson(key), isJson(value)) : new Printed(record, false, false);
+        if (!wanted.test(RecordDecoder.searchable(record, key, value))) return null;
+        if (!decodes) return new Printed(record, false, false);
+        return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value));
     }
 
     private static boolean isJson(Decoded decoded) {

@@ -1,0 +1,47 @@
+package moldau.registry.format;
+
+import java.util.AbstractMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A value of an Avro union together with the name of its branch, as in `{"shop.OrderCancelled": {"order": "7"}}`.
+public final class NamedBranch extends AbstractMap<String, Object> {
+    private final String name;
+    private final Object value;
+
+    NamedBranch(String name, Object value) {
+        this.name = name;
+        this.value = value;
+    }
+
+    @Override
+    public Set<Entry<String, Object>> entrySet() {
+        return Collections.singletonMap(name, value).entrySet();
+    }
+
+    /// A decoded value without the names of its branches, so that one path finds a field in every branch.
+    public static Object unnamed(Object decoded) {
+        return switch (decoded) {
+            case NamedBranch branch -> unnamed(branch.value);
+            case List<?> list -> list.stream().map(NamedBranch::unnamed).toList();
+            case Map<?, ?> map -> {
+                var plain = new LinkedHashMap<Object, Object>(map);
+                plain.replaceAll((_, each) -> unnamed(each));
+                yield plain;
+            }
+            case null, default -> decoded;
+        };
+    }
+
+    public static boolean occursIn(Object decoded) {
+        return switch (decoded) {
+            case NamedBranch _ -> true;
+            case List<?> list -> list.stream().anyMatch(NamedBranch::occursIn);
+            case Map<?, ?> map -> map.values().stream().anyMatch(NamedBranch::occursIn);
+            case null, default -> false;
+        };
+    }
+}
