@@ -124,6 +124,12 @@ final class DiskHarm {
         }
     }
 
+    /// The victim of a fault that befalls one disk of one machine, both counted from 0.
+    static int victim(int machine, int machines, int disk) {
+        int first = disk << 8;
+        return first + Math.floorMod(machine - first, machines);
+    }
+
     private static SimDisk disk(Fault fault, Machine machine) {
         return machine.disks().get((fault.victim() >> 8) % machine.disks().size());
     }

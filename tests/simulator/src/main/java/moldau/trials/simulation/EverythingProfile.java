@@ -23,6 +23,8 @@ final class EverythingProfile {
     private static final int CLOCK_JUMP_MS_MAX = 2000;
     private static final int ONE_IN_CRASHES = 6;
     private static final int WEEK_MS = 604_800_000;
+    private static final int FULL_SECONDS = 4;
+    private static final int FULL_DISK_NUMBER = 99_999;
     private static final int SEQUELS_FROM = 1_250_000;
     private static final int OPERATIONS_FROM = 1_300_000;
     private static final int SERVICE_FAULTS_FROM = 1_400_000;
@@ -84,7 +86,14 @@ final class EverythingProfile {
         var weather = new Weather(MICROSECOND << chance.below(9), 10 * MICROSECOND << chance.below(10),
                 20 * MICROSECOND << chance.below(8), 1L << 26, 1 << 16, 0, 2 * SECOND,
                 500 * chance.below(2), 500 * chance.below(2));
-        return new Profile(shape, storage, load, troubles, weather, 8 + chance.below(5));
+        return new Profile(shape, storage, load, troubles, weather,
+                8 + chance.below(5) + fullSeconds(seed, shape));
+    }
+
+    /// A restart hides what a full disk leaves behind in a broker, and restarts are frequent. So some runs go on for
+    /// so many seconds more with one fault only: the last broker's second disk, which has no metadata, is full.
+    private static int fullSeconds(long seed, Profile.Shape shape) {
+        return shape.isChanging() && new Chance(seed, "everything", 5).below(3) == 0 ? FULL_SECONDS : 0;
     }
 
     /// Leaves out a quarter of the kinds, because rates that are always the same hide bugs.
@@ -105,7 +114,8 @@ final class EverythingProfile {
     static List<Fault> faults(long seed, Profile profile) {
         var chance = new Chance(seed, "everything", 3);
         Profile.Troubles troubles = profile.troubles();
-        long nanos = profile.seconds() * SECOND - CALM_NANOS;
+        long fullNanos = fullSeconds(seed, profile.shape()) * SECOND;
+        long nanos = profile.seconds() * SECOND - CALM_NANOS - fullNanos;
         List<Fault> faults = Fault.drawn(seed, troubles, nanos);
         faults.addAll(Fault.ambushes(seed, troubles, nanos));
         faults.addAll(Fault.changes(seed, troubles, nanos));
@@ -119,6 +129,10 @@ final class EverythingProfile {
                 300 << chance.below(3), troubles, nanos));
         faults.addAll(Fault.drawn(seed, "service", SERVICE_FAULTS_FROM, some(FaultKind.OF_SERVICES, chance),
                 800 << chance.below(2), troubles, nanos));
+        if (fullNanos > 0) {
+            int victim = DiskHarm.victim(profile.shape().machines() - 1, profile.shape().machines(), 1);
+            faults.add(new Fault(FULL_DISK_NUMBER, FaultKind.FILL_DISK, nanos, fullNanos, victim, 1));
+        }
         faults.replaceAll(each -> new Fault(each.number(), each.kind(), CALM_NANOS + each.atNanos(), each.lastsNanos(),
                 each.victim(), each.kind() == FaultKind.JUMP_CLOCK ? each.other() % CLOCK_JUMP_MS_MAX : each.other()));
         return faults;
