@@ -66,8 +66,8 @@ build() {
     mkdir -p "$LIB"
     { exec 9> "$LIB/.lock" && flock 9; } 2> /dev/null || true
     [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ] && exit 0
-    if [ -e "$LIB/.built" ]; then say "moldau: building, since sources have changed"
-    else say "moldau: building this clone with Maven, once: a minute or two, and what it has to fetch"; fi
+    if [ -e "$LIB/.built" ]; then say "moldau: rebuilding, because the sources have changed"
+    else say "moldau: building this clone with Maven; this happens once and takes a minute or two, plus downloads"; fi
     touch "$LIB/.began"
     JAVA_HOME=$JDK PATH=$JDK/bin:$PATH MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
       mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl tools/cli,node/plugins -am package 2>&1 9>&- | progress 9>&-
@@ -135,13 +135,10 @@ find_letters() {
 
 # run FILE.java [ARGS...]: a program in one file, with our client and Streams at hand.
 run() {
-  case ${1:-} in -h | --help)
-    printf '%s\n' "usage: moldau run FILE.java [ARGS...]" "  a program in one file, with our client and Streams at hand"
-    exit 0 ;;
-  esac
+  case ${1:-} in -h | --help) launch help run ;; esac
   if [ $# -lt 1 ] || [ ! -r "$1" ]; then
     say "usage: moldau run FILE.java [ARGS...]"
-    [ $# -lt 1 ] || say "  there is no file $1 to read"
+    [ $# -lt 1 ] || say "  cannot read the file $1"
     exit 2
   fi
   find_jdk

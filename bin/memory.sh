@@ -15,7 +15,7 @@ drop_obsolete_options() { # VARIABLE
     esac
   done
   [ -n "$dropped" ] || return 0
-  [ "${MOLDAU_ROLE:-}" != server ] || say "moldau: ignoring$dropped in $1: Moldau on Java 25 cannot use that"
+  [ "${MOLDAU_ROLE:-}" != server ] || say "moldau: ignoring$dropped in $1: not supported by Moldau on Java 25"
   printf -v "$1" '%s' "${kept[*]:-}"
 }
 

@@ -73,59 +73,6 @@ final class Commands {
             "version");
 
     private static final List<String> HELP = List.of("-h", "--help");
-    private static final String TEXT = """
-            moldau                    a broker and controller for development, here
-            moldau server start       -c server.properties, --set key=value
-                                      --secure lets in only who has a password
-                                      --listen host founds a cluster, --join host:port joins one
-            moldau server stop        ends it in good order
-            moldau server status      where it listens, since when
-            moldau server invite      lets another machine join a secure node, by a token
-            moldau server renew       gives a secure node a new certificate
-
-            moldau topics             all topics
-            moldau topic create NAME  -p partitions, -r replicas, --retention 7d, --compact
-            moldau topic describe|alter|trim|delete NAME
-
-            moldau produce TOPIC      each line of the input becomes an event; --encode by the topic's schema
-            moldau consume TOPIC      --from-beginning, -o offset, -n count, --exit, --share group
-                                      --decode shows Avro and Protobuf as JSON, --where 'value.total > 100'
-            moldau schema ls          subjects of the schema registry; get|delete|config SUBJECT
-            moldau schema add|check SUBJECT FILE
-            moldau groups             all groups
-            moldau group describe|members|reset|delete NAME
-            moldau txn ls             transactions: --open; describe ID, abort ID
-
-            moldau stream ls          applications that transform streams, and their lag
-            moldau stream describe|topology|reset NAME
-                                      instances and tasks; a drawing; begin anew
-
-            moldau acl ls             who may do what, on a node with an authorizer
-            moldau acl grant|revoke|explain alice read topic orders
-            moldau quota ls           who may use how much; set|rm|explain user alice --produce 10MB
-
-            moldau cluster up         -n nodes, on this machine, in ./moldau-cluster
-            moldau cluster status     of any cluster; --watch
-            moldau cluster extensions what the cluster uses that Apache Kafka lacks
-            moldau cluster kill|stop|start N, down
-            moldau quorum status      who votes; join -c server.properties, leave N
-            moldau broker ls          who holds what; drain N
-            moldau balance            --plan, --apply; --replicas 3 where there are fewer
-            moldau top                what is written, hot topics, groups that are behind; --once
-            moldau history            what the node here remembers: --at 03:00, --for 12h, --topic, --group
-
-            moldau user add NAME      --out name.properties; ls; rm NAME
-
-            moldau run FILE.java      a program in one file, with our client and Streams at hand
-            moldau demo analytics     a site whose visitors are counted live, on a page
-            moldau race               the same loads on Moldau and on Apache Kafka, here; --quick
-
-            moldau migrate imports DIR  sources for Kafka's libraries become sources for ours
-            moldau completion bash      for your shell, or zsh, fish: source <(moldau completion bash)
-
-            Each command has --help. Where the cluster is say -b host:port or MOLDAU_BROKERS, else it is
-            the node that runs here. Kafka's own scripts are in bin/.
-            """;
 
     private Commands() {}
 
@@ -139,7 +86,8 @@ final class Commands {
     }
 
     private static boolean hasVerbs(String command) {
-        return !TABLE.getOrDefault(command, List.of()).isEmpty();
+        // What follows `completion` is the name of a shell, which has no help of its own.
+        return !command.equals("completion") && !TABLE.getOrDefault(command, List.of()).isEmpty();
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -147,7 +95,8 @@ final class Commands {
         String first = words.getFirst();
         List<String> rest = words.subList(1, words.size());
         if (hasVerbs(first) && !rest.isEmpty() && HELP.contains(rest.getFirst())) {
-            return helpOfNoun(terminal, first);
+            Help.printVerbs(terminal.out(), first);
+            return Exit.OK;
         }
         return switch (first) {
             case "server" -> server(terminal, rest);
@@ -205,36 +154,28 @@ final class Commands {
     }
 
     private static int version(Terminal terminal, List<String> words) {
-        Grammar grammar = new Grammar("moldau version").flag("-h,--help", "this");
+        Grammar grammar = new Grammar("moldau version").withHelp();
         if (Session.read(terminal, grammar, words) != null) terminal.out().println(Version.text());
         return Exit.OK;
     }
 
     private static int help(Terminal terminal, List<String> words) {
-        Grammar grammar = new Grammar("moldau help [COMMAND] [VERB]").flag("-h,--help", "this");
+        Grammar grammar = new Grammar("moldau help [COMMAND] [VERB]").withHelp();
         Arguments given = Session.read(terminal, grammar, words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) {
-            terminal.out().print(TEXT);
+            Help.printAll(terminal.out());
             return Exit.OK;
         }
         String command = given.words().getFirst();
-        // The launcher runs programs itself.
-        if (command.equals("run")) return helpOfNoun(terminal, command);
+        if (command.equals("run")) {
+            // The launcher runs programs itself, and comes here only for the help.
+            terminal.out().print(new Grammar("moldau run FILE.java [ARGS...]").withHelp().help());
+            return Exit.OK;
+        }
         if (!TABLE.containsKey(command)) throw Failure.unknownVerb("moldau", command, List.copyOf(TABLE.keySet()));
         var asked = new ArrayList<>(given.words());
         asked.add("--help");
         return run(terminal, asked);
-    }
-
-    /// The lines of one noun, with those that go on below them.
-    private static int helpOfNoun(Terminal terminal, String noun) {
-        boolean isOurs = false;
-        for (String line : TEXT.lines().toList()) {
-            isOurs = line.startsWith("moldau " + noun + " ") || isOurs && line.startsWith(" ");
-            if (isOurs) terminal.out().println(line);
-        }
-        if (hasVerbs(noun)) terminal.out().println("Each with a verb and --help says more.");
-        return Exit.OK;
     }
 }

@@ -63,13 +63,12 @@ final class Completion {
     private Completion() {}
 
     static int script(Terminal terminal, List<String> words) {
-        Grammar grammar = new Grammar("moldau completion bash|zsh|fish\n  prints a script by which that shell completes"
-                + " commands, options, topics and groups").flag("-h,--help", "this");
+        Grammar grammar = new Grammar("moldau completion bash|zsh|fish").withHelp();
         Arguments given = Session.read(terminal, grammar, words);
         if (given == null) return Exit.OK;
         String script = SCRIPTS.get(given.word(""));
         if (script == null) {
-            throw Failure.usage("for which shell?")
+            throw Failure.usage("name the shell: bash, zsh or fish")
                     .hint("bash", "source <(moldau completion bash)")
                     .hint("zsh", "source <(moldau completion zsh)")
                     .hint("fish", "moldau completion fish | source");

@@ -107,7 +107,7 @@ class ClientCommandsTest {
         Said bad = say("{\"value\":\"c\"}\n\n{\"value\":\"d\"}\nbroken\n{\"value\":\"e\"}\n", "produce json --json");
 
         assertEquals(Exit.FAILED, bad.exit());
-        for (String each : List.of("line 4 ", "2 events before it", "tail -n +4")) {
+        for (String each : List.of("line 4 ", "2 records before this error", "tail -n +4")) {
             assertTrue(bad.err().contains(each), bad.err());
         }
         assertEquals("a\nb\nc\nd\n", ok("", "consume json --from-beginning --exit"));

@@ -91,7 +91,7 @@ class JoiningTest {
         processes.getFirst().destroyForcibly().waitFor();
 
         assertEquals(2, ok("", "consume", "events", "--from-beginning", "--exit", "-b", third).lines().count());
-        until("0 may fail: node 1 is not heard from", "quorum", "status", "-b", third);
+        until("0 may fail: node 1 is not responding", "quorum", "status", "-b", third);
         until("2 of 3 nodes run", "cluster", "status", "-b", third);
         Said refused = Said.of("", List.of("quorum", "leave", "2", "--yes", "-b", third));
         assertTrue(refused.err().contains("M-2035 NO_MAJORITY"), refused.err());

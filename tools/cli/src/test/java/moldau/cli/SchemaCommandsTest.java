@@ -122,7 +122,8 @@ class SchemaCommandsTest {
         assertEquals("81a161a162", ok("", "consume mixed -o 1 -n 1 -f %v{hex}"));
         Said said = say("", read + " --decode");
         assertEquals("{\"a\":[1,2.5,null]}\n{\"a\":\"b\"}\ntext \n\0\0\0'\u000fA\n", said.out());
-        assertTrue(said.err().contains("offset 3 of mixed-0 stays as it is: schema 9999 was not found"), said.err());
+        assertTrue(said.err().contains("offset 3 of mixed-0 cannot be decoded and is printed unchanged: schema 9999"
+                + " was not found"), said.err());
 
         String elsewhere = " --registry " + server.consoleAddress().orElseThrow() + "/nothing";
         assertFails(Exit.FAILED, "not come from a schema registry", say("", read + " --decode -g readers" + elsewhere));

@@ -74,13 +74,13 @@ class UnlistedInputTest {
             Said asked = say(command + " --help");
             assertEquals(Exit.OK, asked.exit(), asked.err());
             String help = asked.out();
-            assertTrue(help.startsWith("usage: moldau " + command.split(" ")[0]), help);
+            assertTrue(help.contains("\nusage: moldau " + command.split(" ")[0]), help);
             assertEquals(help, say("help " + command).out());
             String line = confined(command, help);
 
             assertRefused(line + " --no-such-option", "--no-such-option is not an option");
             assertRefused(line + " -9", "-9 is not an option");
-            if (!help.lines().findFirst().orElseThrow().contains("...")) {
+            if (!help.lines().filter(each -> each.startsWith("usage: ")).findFirst().orElseThrow().contains("...")) {
                 assertRefused(line + " one two three four five", "did not expect");
             }
             for (Matcher option = OPTION.matcher(help); option.find(); ) {
@@ -114,14 +114,14 @@ class UnlistedInputTest {
         assertRefused("topics nosuch" + at, "did not expect 'nosuch'");
         assertRefused("topic alter kept -p 2 --unset retention.sm" + at, "--unset retention.ms");
         assertRefused("topic alter kept --retention 1d --unset retention.ms" + at, "both set and unset");
-        assertRefused("topic create other --compact -c cleanup.policy=delete" + at, "--compact says compact");
+        assertRefused("topic create other --compact -c cleanup.policy=delete" + at, "--compact sets compact");
         assertRefused("group reset app --to 1:5" + at, "one offset");
-        assertRefused("balance --plan --apply" + at, "exclude each other");
+        assertRefused("balance --plan --apply" + at, "cannot be used together");
         assertRefused("acl grant bob alter cluster production" + at, "needs no name");
         assertRefused("stream topology a/old b/new --mermaid" + at, "--mermaid");
-        assertRefused("consume kept --committed -X isolation.level=read_uncommitted" + at, "--committed says");
-        assertRefused("consume kept -g one -X group.id=other" + at, "--group says");
-        assertRefused("produce kept --acks 1 -X acks=all" + at, "--acks says");
+        assertRefused("consume kept --committed -X isolation.level=read_uncommitted" + at, "--committed sets");
+        assertRefused("consume kept -g one -X group.id=other" + at, "--group sets");
+        assertRefused("produce kept --acks 1 -X acks=all" + at, "--acks sets");
         assertRefused("server status one.properties -c other.properties", "-c names the file");
         assertRefused("server stop --timeout soon" + elsewhere, "needs a number");
         assertRefused("server start --token-file token --port 0" + elsewhere, "has no effect without");

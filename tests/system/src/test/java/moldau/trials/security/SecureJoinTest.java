@@ -43,23 +43,24 @@ class SecureJoinTest {
             founder.until("server stop");
             first.ok("topic", "create", "clicks", "-p", "1", "-r", "1");
             Running inviting = first.start("", "server", "invite", "-n", "2", "--out", "tokens");
-            Matcher address = ADDRESS.matcher(inviting.until("It asks for a token"));
+            Matcher address = ADDRESS.matcher(inviting.until("asks for a token"));
             assertTrue(address.find());
             String at = address.group(1);
             List<String> tokens = Files.readAllLines(first.file("tokens"));
             assertEquals(2, tokens.size());
 
-            refused(stranger, at, changed(tokens.getFirst(), SECRET), "not of an invitation that was made here");
-            refused(stranger, at, old(tokens.getFirst()), "the token ended at ");
-            refused(stranger, at, changed(tokens.getFirst(), AUTHORITY), "is not of the cluster that the token is for");
-            refused(stranger, at, "let me in", "this is no token of an invitation");
+            refused(stranger, at, changed(tokens.getFirst(), SECRET), "was not created on this node");
+            refused(stranger, at, old(tokens.getFirst()), "the join token expired at ");
+            refused(stranger, at, changed(tokens.getFirst(), AUTHORITY),
+                    "does not belong to the cluster that the join token is for");
+            refused(stranger, at, "let me in", "this is not a valid join token");
 
             second.start(tokens.getFirst(), "--secure", "--join", at).until("server stop");
-            refused(stranger, at, tokens.getFirst(), "the token was used before, by 127.0.0.1");
+            refused(stranger, at, tokens.getFirst(), "the join token was already used by 127.0.0.1");
             third.start(tokens.getLast(), "--secure", "--join", at).until("server stop");
             assertTrue(inviting.process().waitFor(30, TimeUnit.SECONDS), "all who were invited have come");
             assertEquals(0, inviting.process().exitValue());
-            refused(stranger, at, tokens.getLast(), "nobody invites at ");
+            refused(stranger, at, tokens.getLast(), "no invitation is open at ");
 
             while (!third.ok("quorum", "status").contains("3 voters")) TimeUnit.MILLISECONDS.sleep(100);
             third.ok("balance", "--replicas", "3", "--apply", "--yes");
@@ -82,7 +83,7 @@ class SecureJoinTest {
                 var third = new Machine(home.resolve("c")); var fourth = new Machine(home.resolve("d"))) {
             first.start("", "--secure", "--port", "" + FreePort.next()).until("server stop");
             Matcher address = ADDRESS.matcher(
-                    first.start("", "server", "invite", "-n", "4", "--out", "tokens").until("It asks for a token"));
+                    first.start("", "server", "invite", "-n", "4", "--out", "tokens").until("asks for a token"));
             assertTrue(address.find());
             String at = address.group(1);
             var tokens = Files.readAllLines(first.file("tokens")).iterator();

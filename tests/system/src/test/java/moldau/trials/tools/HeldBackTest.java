@@ -82,7 +82,7 @@ class HeldBackTest {
         while (!admin.transactions().describe("cashier").transaction().transactionState().equals("CompleteCommit")) {
             Member.pause();
         }
-        assertFalse(described().contains("held back"));
+        assertFalse(described().contains("are blocking"));
     }
 
     @Test
@@ -96,7 +96,7 @@ class HeldBackTest {
                 .split(" "));
         Said said = OurTool.run("kafka-transactions.sh", words, "");
         assertEquals(0, said.exit(), said.err());
-        assertFalse(described().contains("held back"));
+        assertFalse(described().contains("are blocking"));
     }
 
     /// As a message of an older client that comes after its transaction has ended.

@@ -187,12 +187,27 @@ class QuotasTest {
         assertEquals(List.of("QUOTA LIMIT SET FOR", "produce 8 MiB/s user alice client *", "consume none -",
                 "time 12.5 % user alice", "partitions none -"),
                         done("quota explain client web user alice").lines().toList());
-        assertEquals("1 quota gone\n", done("quota rm user alice --time"));
-        assertTrue(moldau("quota rm user alice --time").err().contains("there is no such quota"));
+        assertEquals("1 quota removed\n", done("quota rm user alice --time"));
+        assertTrue(moldau("quota rm user alice --time").err().contains("no such quota is set"));
         assertTrue(moldau("quota set user alice --produce 0").err().contains("a size such as 10MB above 0"));
-        assertTrue(moldau("quota set user alice --connections 5").err().contains("the quota of an ip"));
+        assertTrue(moldau("quota set user alice --connections 5").err().contains("applies only to IP addresses"));
         assertTrue(moldau("quota set ip nowhere.invalid --connections 5").err().contains("not a valid IP"));
         done("quota set ip localhost --connections 100000");
-        assertTrue(moldau("quota set alice --produce 1MB").err().contains("say for whom"));
+        assertTrue(moldau("quota set alice --produce 1MB").err().contains("expected a user"));
+    }
+
+    /// An unset shell variable must not change what applies to everybody.
+    @Test
+    void anEmptyEntityNameChangesNothing() {
+        String before = done("quota ls");
+        for (String entity : List.of("--entity-type users --entity-name ", "--entity-type ips --entity-name ",
+                "--entity-type brokers --entity-name ", "--user ", "--client ", "--user alice --client ",
+                        "--broker ")) {
+            String line = "--bootstrap-server " + node.address() + " --alter --add-config producer_byte_rate=1 ";
+            Said said = OurTool.run("kafka-configs.sh", List.of((line + entity).split(" ", -1)), "");
+            assertEquals(1, said.exit(), entity);
+            assertTrue(said.err().contains("is empty. To mean the default entity, use --entity-default."), said.err());
+        }
+        assertEquals(before, done("quota ls"));
     }
 }

@@ -45,7 +45,7 @@ public final class AclCommand {
 
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau acl ls [USER] [-o json]")
-                .choice("-o,--output", "json", "a line of JSON each"), words);
+                .choice("-o,--output", "json", "print one line of JSON for each entry"), words);
         if (given == null) return Exit.OK;
         String user = given.word("");
         return Session.run(terminal, given, null, cluster -> {
@@ -65,15 +65,15 @@ public final class AclCommand {
                         .put("host", each.host()).end());
             }
             if (!given.has("-o") && !rules.isEmpty()) table.print(terminal.out());
-            if (!given.has("-o") && rules.isEmpty() && terminal.outIsPerson()) terminal.out().println("no rules");
+            if (!given.has("-o") && rules.isEmpty() && terminal.outIsPerson()) terminal.out().println("no ACLs");
             return Exit.OK;
         });
     }
 
     private static Grammar change(String verb) {
         return Session.grammar("moldau acl " + verb + " USER OPERATION... topic|group|cluster|transactional-id [NAME]")
-                .value("--host", "address", "only from there: an address, or a network such as 10.0.0.0/8")
-                .flag("--deny", "the opposite: a rule that forbids, whatever others allow");
+                .value("--host", "address", "limit the ACL to this client address, or to a network such as 10.0.0.0/8")
+                .flag("--deny", "a deny ACL, which overrides every allow ACL");
     }
 
     private static int grant(Terminal terminal, List<String> words) {
@@ -95,9 +95,9 @@ public final class AclCommand {
             var links = cluster.admin().links();
             int count = Rules.remove(links, rules.stream().map(Rules::only).toList());
             if (count == 0) {
-                throw Failure.of(Exit.NOT_FOUND, "", "there is no such rule").hint("what there is", "moldau acl ls");
+                throw Failure.of(Exit.NOT_FOUND, "", "no such ACL exists").hint("list them", "moldau acl ls");
             }
-            terminal.out().println(count + (count == 1 ? " rule" : " rules") + " gone");
+            terminal.out().println(count + (count == 1 ? " ACL" : " ACLs") + " removed");
             return Exit.OK;
         });
     }
@@ -105,7 +105,7 @@ public final class AclCommand {
     private static int explain(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau acl explain USER OPERATION topic|group|cluster|transactional-id [NAME]")
-                .value("--host", "address", "as seen from there; otherwise from where no rule speaks of"), words);
+                .value("--host", "address", "the client's address (default: one that no ACL names)"), words);
         if (given == null) return Exit.OK;
         List<Acl> asked = rules(given);
         String host = given.get("--host", "");
@@ -126,8 +126,8 @@ public final class AclCommand {
     private static String why(Verdict verdict) {
         return switch (verdict.reason()) {
             case RULE -> Rules.text(verdict.acl());
-            case NO_RULE_FITS -> "no rule allows it (unless super.users names the user)";
-            case NO_RULE_AT_ALL -> "there is no rule about it (unless super.users names the user, or"
+            case NO_RULE_FITS -> "no ACL allows it (unless super.users names the user)";
+            case NO_RULE_AT_ALL -> "the resource has no ACL (denied unless super.users names the user, or"
                     + " allow.everyone.if.no.acl.found is true)";
             case SUPER_USER -> throw new AssertionError("nobody is said to be one");
         };
@@ -139,10 +139,12 @@ public final class AclCommand {
         int at = 1;
         while (at < words.size() && Rules.resourceType(words.get(at)) == ResourceType.UNKNOWN) at++;
         if (at < 2 || at >= words.size() || words.size() > at + 2) {
-            throw given.grammar().misused("say who may do what to what, such as: alice read topic orders");
+            throw given.grammar().misused(
+                    "expected a user, operations and a resource, such as: alice read topic orders");
         }
         ResourceType type = Rules.resourceType(words.get(at));
-        if (!TYPES.contains(type)) throw given.grammar().misused("there are no rules about " + words.get(at));
+        if (!TYPES.contains(type)) throw given.grammar().misused(
+                "this command does not manage ACLs of the resource type " + words.get(at));
         String name = at + 1 < words.size() ? words.get(at + 1) : "";
         if (type == ResourceType.CLUSTER) {
             if (!List.of("", "*", ResourceType.CLUSTER_NAME).contains(name)) {
@@ -150,7 +152,8 @@ public final class AclCommand {
             }
             name = ResourceType.CLUSTER_NAME;
         }
-        if (name.isEmpty()) throw given.grammar().misused("which " + Rules.word(type) + "? * means all");
+        if (name.isEmpty()) throw given.grammar().misused("the name of the " + Rules.word(type)
+                + " is missing; '*' matches all");
         boolean isPrefix = name.length() > 1 && name.endsWith("*");
         String plain = isPrefix ? name.substring(0, name.length() - 1) : name;
         byte pattern = (isPrefix ? PatternType.PREFIXED : PatternType.LITERAL).code();
@@ -162,8 +165,8 @@ public final class AclCommand {
         for (String word : words.subList(1, at)) {
             AclOperation operation = Rules.operation(word);
             if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY) {
-                throw given.grammar().misused("'" + word + "' is nothing that one may: read, write, create, delete,"
-                        + " alter, describe, describe-configs, alter-configs, ..., all");
+                throw given.grammar().misused("'" + word + "' is not an ACL operation such as read, write, create,"
+                        + " delete, alter, describe or all; `moldau acl grant --help` lists them");
             }
             rules.add(rule.apply(operation));
         }

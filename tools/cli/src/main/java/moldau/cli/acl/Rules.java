@@ -33,7 +33,7 @@ public final class Rules {
                 .withPatternTypeFilter(filter.patternType().code()).withPrincipalFilter(filter.principal())
                 .withHostFilter(filter.host()).withOperation(filter.operation().code())
                 .withPermissionType(filter.permission().code()), DescribeAclsResponse.class);
-        check(answer.errorCode(), "the rules", answer.errorMessage());
+        check(answer.errorCode(), "ACLs", answer.errorMessage());
         var found = new ArrayList<Acl>();
         for (var resource : answer.resources()) {
             for (var each : resource.acls()) {
@@ -61,7 +61,7 @@ public final class Rules {
                 .toList()), CreateAclsResponse.class);
         for (int i = 0; i < rules.size(); i++) {
             var each = answer.results().get(i);
-            check(each.errorCode(), "the rule " + text(rules.get(i)), each.errorMessage());
+            check(each.errorCode(), "the ACL " + text(rules.get(i)), each.errorMessage());
         }
     }
 
@@ -74,7 +74,7 @@ public final class Rules {
                 .toList()), DeleteAclsResponse.class);
         int count = 0;
         for (var each : answer.filterResults()) {
-            check(each.errorCode(), "the rules", each.errorMessage());
+            check(each.errorCode(), "ACLs", each.errorMessage());
             count += each.matchingAcls().size();
         }
         return count;

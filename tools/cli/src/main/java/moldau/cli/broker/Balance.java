@@ -21,14 +21,14 @@ public final class Balance {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau balance --plan|--apply")
-                .value("--replicas", "count", "what partitions with fewer replicas get")
-                .flag("--plan", "show what would change; this is the default")
-                .flag("--apply", "do it").flag("-y,--yes", "do not ask"), words);
+                .value("--replicas", "count", "raise the replication factor of partitions that have fewer replicas")
+                .flag("--plan", "show what would change (default)")
+                .flag("--apply", "carry out the plan").flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         given.exclude("--plan", "--apply");
         int replicas = given.integer("--replicas", 0);
         if (given.has("--replicas") && (replicas < 1 || replicas > 100)) {
-            throw given.grammar().misused("--replicas is 1 to 100");
+            throw given.grammar().misused("--replicas must be between 1 and 100");
         }
         return Session.run(terminal, given, null, cluster -> balance(terminal, given, cluster, replicas));
     }
@@ -41,7 +41,8 @@ public final class Balance {
         boolean raises = replicas > 0
                 && showDefaults(terminal, ReplicationDefaults.of(cluster), Math.min(replicas, plan.loads().size()));
         if (!given.has("--apply") || plan.changes().isEmpty() && !raises) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, plan.changes().isEmpty() ? "sets it" : "moves them")) {
+        if (!Session.isConfirmed(terminal, given, plan.changes().isEmpty() ? "This will change the setting."
+                : "This will move these replicas.")) {
             return Exit.FAILED;
         }
         int exit = moving.run(plan);
@@ -54,11 +55,11 @@ public final class Balance {
     /// @return whether `min.insync.replicas` is to be raised
     private static boolean showDefaults(Terminal terminal, ReplicationDefaults defaults, int replicas) {
         if (defaults.replicas() > 0 && defaults.replicas() < replicas) {
-            terminal.err().println("warning new topics will still get " + defaults.replicas() + ": raise"
-                    + " default.replication.factor and offsets.topic.replication.factor in the settings of every node");
+            terminal.err().println("warning new topics will still get replication factor " + defaults.replicas()
+                    + ": raise default.replication.factor and offsets.topic.replication.factor on every node");
         }
         if (!defaults.isInSyncLow() || replicas < NewNode.REPLICAS) return false;
-        terminal.out().println("min.insync.replicas of the cluster becomes " + NewNode.IN_SYNC);
+        terminal.out().println("the cluster's min.insync.replicas will be set to " + NewNode.IN_SYNC);
         return true;
     }
 
@@ -67,10 +68,10 @@ public final class Balance {
         long deadlineMs = links.nowMs() + HEARSAY_MS_MAX;
         while (!ReplicationDefaults.raiseInSync(cluster)) {
             if (links.nowMs() < deadlineMs && links.pause()) continue;
-            throw Failure.of(Exit.FAILED, "M-2032 NOT_IN_SYNC", "min.insync.replicas stays 1, for some partitions"
-                    + " would take no records with " + NewNode.IN_SYNC)
-                    .hint("which are behind", "moldau cluster status")
-                    .hint("when none is", "the same command again");
+            throw Failure.of(Exit.FAILED, "M-2032 NOT_IN_SYNC",
+                    "min.insync.replicas stays 1, because some partitions would reject writes with " + NewNode.IN_SYNC)
+                    .hint("see which lag", "moldau cluster status")
+                    .hint("once they catch up", "run this command again");
         }
         terminal.out().println("min.insync.replicas is " + NewNode.IN_SYNC);
     }

@@ -53,10 +53,11 @@ public final class BrokerCommand {
 
     private static int drain(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau broker drain BROKER [--dry-run | --yes]")
-                .flag("--dry-run", "only show the plan").flag("-y,--yes", "do not ask"), words);
+                .flag("--dry-run", "show the plan and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String word = given.onlyWord("the id of a broker");
-        if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not the id of a broker");
+        if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not a broker id");
         return Session.run(terminal, given, null, cluster -> drain(terminal, given, cluster, Integer.parseInt(word)));
     }
 
@@ -66,7 +67,8 @@ public final class BrokerCommand {
         boolean isThere = plan.loads().stream().anyMatch(each -> each.broker() == broker);
         if (!isThere && plan.heldBy(broker).isEmpty() && !isRegistered(cluster, broker)) throw unknown(broker);
         PrintStream out = terminal.out();
-        if (!isThere) out.println("broker " + broker + " does not run: what it held is copied from other replicas");
+        if (!isThere) out.println("broker " + broker
+                + " is not running: its partitions are copied from other replicas");
         plan.drain(broker).without(moving.leaderless());
         moving.show(plan);
         var stuck = new ArrayList<>(plan.heldBy(broker));
@@ -74,17 +76,18 @@ public final class BrokerCommand {
         stuck.retainAll(moving.leaderless());
         if (stays > stuck.size()) {
             out.println(stays - stuck.size() + " replicas stay on broker " + broker
-                    + ", for no other broker could hold them; it will not lead them");
-            if (!isThere) out.println("  to have them again, let another broker join and repeat this");
+                    + " because no other broker can take them; it will not lead them");
+            if (!isThere) out.println("  to restore these replicas, add a broker and run this command again");
         }
         if (!given.has("--dry-run") && !plan.changes().isEmpty()) {
-            if (!Session.isConfirmed(terminal, given, "drains broker " + broker)) return Exit.FAILED;
+            if (!Session.isConfirmed(terminal, given, "This will drain broker " + broker)) return Exit.FAILED;
             moving.run(plan);
         }
         if (!stuck.isEmpty()) throw leaderless(broker, stuck);
         if (!isThere && stays == 0 && !given.has("--dry-run")) {
-            out.println("if it is gone for good: bin/kafka-cluster.sh unregister --id " + broker
-                    + " --bootstrap-server " + cluster.address() + "; if it votes, moldau quorum leave " + broker);
+            out.println("to remove the broker permanently: bin/kafka-cluster.sh unregister --id " + broker
+                    + " --bootstrap-server " + cluster.address() + "; if it is a voter, also: moldau quorum leave "
+                    + broker);
         }
         return Exit.OK;
     }
@@ -95,14 +98,14 @@ public final class BrokerCommand {
 
     private static Failure unknown(int broker) {
         return Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "broker " + broker + " is not in the cluster")
-                .hint("those that are", "moldau broker ls");
+                .hint("list them", "moldau broker ls");
     }
 
     private static Failure leaderless(int broker, List<TopicPartition> partitions) {
         return Failure.of(Exit.FAILED, "M-2033 NO_COPY", partitions.size() + " partitions of broker " + broker
-                + " have no leader to be copied from, such as " + partitions.getFirst())
-                .hint("to keep their records", "start a broker that was in sync, and repeat this")
-                .hint("with what others have", "bin/kafka-leader-election.sh --election-type unclean")
-                .hint("to give them up", "moldau topic delete " + partitions.getFirst().topic());
+                + " have no leader to copy from, such as " + partitions.getFirst())
+                .hint("to keep their records", "start a broker that was in sync, and run this command again")
+                .hint("to accept data loss", "bin/kafka-leader-election.sh --election-type unclean")
+                .hint("to delete them", "moldau topic delete " + partitions.getFirst().topic());
     }
 }

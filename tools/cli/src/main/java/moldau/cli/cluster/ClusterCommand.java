@@ -43,8 +43,9 @@ public final class ClusterCommand {
 
     static Grammar grammar(String usage) {
         return new Grammar(usage)
-                .value("--dir", "folder", "where the cluster is, " + LocalCluster.FOLDER + " by default")
-                .flag("-h,--help", "this");
+                .value("--dir", "directory",
+                        "the directory of the local cluster (default: " + LocalCluster.FOLDER + ")")
+                .withHelp();
     }
 
     static LocalCluster cluster(Arguments given) {
@@ -53,15 +54,15 @@ public final class ClusterCommand {
 
     private static int up(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("moldau cluster up [-n 3] [--port 9092]")
-                .value("-n,--nodes", "count", "how many nodes, 3 by default")
-                .value("--port", "port", "the first port to try, 9092 by default"), words);
+                .value("-n,--nodes", "count", "the number of nodes (default: 3)")
+                .value("--port", "port", "the first port to try (default: 9092)"), words);
         if (given == null) return Exit.OK;
         long count = given.number("--nodes", 3);
-        if (count < 1 || count > NODES_MAX) throw given.grammar().misused("--nodes is 1 to " + NODES_MAX);
+        if (count < 1 || count > NODES_MAX) throw given.grammar().misused("--nodes must be between 1 and " + NODES_MAX);
         long beganMs = System.currentTimeMillis();
         LocalCluster cluster = cluster(given);
         int port = given.integer("--port", 9092);
-        if (port < 1 || port > PORT_MAX) throw given.grammar().misused("--port is 1 to " + PORT_MAX);
+        if (port < 1 || port > PORT_MAX) throw given.grammar().misused("--port must be between 1 and " + PORT_MAX);
         boolean wasMade = !cluster.nodes().isEmpty();
         if (!wasMade) cluster.make((int) count, port);
         List<LocalNode> nodes = cluster.nodes();
@@ -81,10 +82,10 @@ public final class ClusterCommand {
     private static void expectPort(LocalNode first, int port) {
         int its = Integer.parseInt(first.address().substring(first.address().lastIndexOf(':') + 1));
         if (its >= port && its < port + PORTS_TRIED) return;
-        throw Failure.of(Exit.FAILED, "M-2020 CLUSTER_EXISTS", "the cluster here was made at " + first.address()
-                + ", not at port " + port)
-                .hint("start it as it is", "leave --port off")
-                .hint("another beside it", "add --dir FOLDER");
+        throw Failure.of(Exit.FAILED, "M-2020 CLUSTER_EXISTS",
+                "the local cluster was created at " + first.address() + ", not at port " + port)
+                .hint("start it as it is", "omit --port")
+                .hint("create a second one", "add --dir DIRECTORY");
     }
 
     private static void screen(Terminal terminal, LocalCluster cluster, List<LocalNode> nodes, long tookMs) {
@@ -94,7 +95,7 @@ public final class ClusterCommand {
         for (LocalNode each : nodes) out.println("  node " + each.id() + "  " + each.address());
         out.println("  ready in " + String.format(Locale.ROOT, "%.1f s", tookMs / 1000.0));
         out.println();
-        out.println("To type next, here:");
+        out.println("Try these commands in this directory:");
         out.println("  " + moldau + " topic create orders -p 6");
         out.println("  seq 1000 | " + moldau + " produce orders");
         if (nodes.size() > 1) {
@@ -105,20 +106,21 @@ public final class ClusterCommand {
             out.println("  " + moldau + " cluster status --watch");
         }
         out.println("  " + moldau + " cluster down");
-        out.println("Elsewhere add -b " + nodes.getFirst().address() + " to commands; any node will do.");
+        out.println("In other directories, add -b " + nodes.getFirst().address()
+                + " to each command. Any node's address works.");
         out.flush();
     }
 
     private static LocalNode node(Arguments given) {
-        String word = given.onlyWord("the number of a node");
-        if (!word.matches("\\d{1,4}")) throw given.grammar().misused("'" + word + "' is not the number of a node");
+        String word = given.onlyWord("a node id");
+        if (!word.matches("\\d{1,4}")) throw given.grammar().misused("'" + word + "' is not a node id");
         return cluster(given).node(Integer.parseInt(word));
     }
 
     private static ProcessHandle running(LocalNode node) {
         ProcessHandle process = node.process();
         if (process != null) return process;
-        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "node " + node.id() + " does not run")
+        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "node " + node.id() + " is not running")
                 .hint("start it", "moldau cluster start " + node.id());
     }
 
@@ -151,7 +153,7 @@ public final class ClusterCommand {
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
         if (node.process() != null) {
-            terminal.out().println("node " + node.id() + " runs at " + node.address());
+            terminal.out().println("node " + node.id() + " is already running at " + node.address());
             return Exit.OK;
         }
         long beganMs = System.currentTimeMillis();
@@ -163,20 +165,21 @@ public final class ClusterCommand {
 
     private static int down(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("moldau cluster down [--delete]")
-                .flag("--delete", "delete the folder, with all records")
-                .flag("-y,--yes", "do not ask"), words);
+                .flag("--delete", "also delete the cluster's directory, with all records")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         LocalCluster cluster = cluster(given);
         List<LocalNode> nodes = cluster.nodes();
         if (nodes.isEmpty()) cluster.node(1);
         boolean deletes = given.has("--delete");
-        if (deletes && !Session.isConfirmed(terminal, given, "ends " + nodes.size() + " nodes and deletes "
-                + cluster.folder() + " with all records")) return Exit.FAILED;
+        if (deletes && !Session.isConfirmed(terminal, given, "This will stop " + nodes.size() + " nodes and delete "
+                + cluster.folder() + " with all records.")) return Exit.FAILED;
         List<Integer> forced = cluster.stop(nodes);
-        for (int each : forced) terminal.err().println("node " + each + " did not end by itself and was killed");
+        for (int each : forced) terminal.err().println("node " + each + " did not shut down in time and was killed");
         if (deletes) delete(cluster.folder());
-        terminal.out().println(deletes ? "ended, and " + cluster.folder() + " is deleted"
-                : "ended; the data stays in " + cluster.folder() + ", moldau cluster up goes on with it");
+        terminal.out().println(deletes ? "stopped the cluster and deleted " + cluster.folder()
+                : "stopped the cluster; its data stays in " + cluster.folder()
+                        + ", and moldau cluster up starts it again");
         return Exit.OK;
     }
 
@@ -184,7 +187,8 @@ public final class ClusterCommand {
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
         } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", folder + " is not deleted: " + e.getMessage());
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED",
+                    folder + " could not be deleted: " + e.getMessage());
         }
     }
 }

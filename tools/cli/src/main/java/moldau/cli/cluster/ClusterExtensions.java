@@ -16,7 +16,7 @@ final class ClusterExtensions {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau cluster extensions [-o json]")
-                .choice("-o,--output", "json", "a line of JSON for each use of an extension"), words);
+                .choice("-o,--output", "json", "print one line of JSON for each use of an extension"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
             List<Use> uses = ExtensionSurvey.of(cluster.admin());

@@ -63,10 +63,10 @@ final class ClusterStatus {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau cluster status [--watch] [-o json]")
-                .value("--dir", "folder", "of a cluster that `cluster up` made; " + LocalCluster.FOLDER
-                        + " if it is here")
-                .flag("-w,--watch", "again every second")
-                .choice("-o,--output", "json", "a line of JSON for each node"), words);
+                .value("--dir", "directory", "the directory of a cluster that `cluster up` created (default: "
+                        + LocalCluster.FOLDER + ", if it exists)")
+                .flag("-w,--watch", "refresh every second")
+                .choice("-o,--output", "json", "print one line of JSON for each node"), words);
         if (given == null) return Exit.OK;
         var status = new ClusterStatus(given.has("--output"));
         boolean isElsewhere = false;

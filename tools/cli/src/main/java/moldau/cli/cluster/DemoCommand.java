@@ -36,11 +36,11 @@ public final class DemoCommand {
             throw Failure.unknownVerb("moldau demo", which, List.of("analytics"));
         }
         Arguments given = Session.read(terminal, Session.grammar("moldau demo analytics [--rate 200]")
-                .value("--rate", "views", "page views a second; 0 for none but those of your own pages"),
+                .value("--rate", "views", "simulated page views per second; 0 counts only your own pages"),
                 words.subList(1, words.size()));
         if (given == null) return Exit.OK;
         long rate = given.number("--rate", 200);
-        if (rate < 0 || rate > RATE_MAX) throw given.grammar().misused("--rate is 0 to " + RATE_MAX);
+        if (rate < 0 || rate > RATE_MAX) throw given.grammar().misused("--rate must be between 0 and " + RATE_MAX);
         LogProvider.install();
         LogLevels.ofProcess().obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN"));
         LogLevels.ofProcess().obey(terminal.environment());
@@ -59,13 +59,14 @@ public final class DemoCommand {
         var options = new AnalyticsDemo.Options(connection, (int) rate, Path.of(FOLDER, "state"), Version.text(),
                 isLocal ? new LocalNodes(ours) : Nodes.NONE);
         try (Stopping stopping = Stopping.onSignal(); AnalyticsDemo demo = AnalyticsDemo.start(options)) {
-            terminal.out().println("The site is open, and counted at  " + demo.address());
+            terminal.out().println("The site is running. Its dashboard is at  " + demo.address());
             terminal.out().println("  records      moldau consume pageviews -b " + brokers.split(",")[0]);
             String script = demo.address().replace("/analytics", "/moldau.js");
             terminal.out().println("  your pages   <script defer src=\"" + script + "\"></script>");
-            if (!isLocal) terminal.out().println("  see it fail  moldau cluster up, and this command again");
+            if (!isLocal) terminal.out().println("  try a crash  moldau cluster up, then run this command again");
             if (connection.containsKey("security.protocol")) {
-                terminal.out().println("Its pages have no log-in: anybody on this machine has your rights there.");
+                terminal.out().println("The dashboard has no authentication: anyone on this machine can use it with"
+                        + " your permissions.");
             }
             terminal.out().println("Ctrl-C closes it.");
             terminal.out().flush();
@@ -94,7 +95,7 @@ public final class DemoCommand {
     }
 
     private static String started(Terminal terminal, LocalCluster own) {
-        terminal.out().println("No node runs here: one is started in " + own.folder() + " ...");
+        terminal.out().println("No node is running here. Starting one in " + own.folder() + " ...");
         terminal.out().flush();
         if (own.nodes().isEmpty()) own.make(1, 9092);
         own.start(own.nodes().stream().filter(each -> each.process() == null).toList());

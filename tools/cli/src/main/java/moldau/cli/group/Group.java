@@ -39,7 +39,7 @@ public final class Group {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau group describe NAME [-o json]")
-                .choice("-o,--output", "json", "a line of JSON for each partition"), words);
+                .choice("-o,--output", "json", "print one line of JSON for each partition"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
@@ -89,15 +89,15 @@ public final class Group {
     private static int reset(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau group reset NAME --to offset [--topic topic] [--dry-run | --yes]")
-                .value("--to", "offset", "start, end, 42, -10, +5, @-1h or @2026-11-01")
-                .value("-t,--topic", "topic", "only this topic; may be repeated")
-                .flag("--dry-run", "only show what would change")
-                .flag("-y,--yes", "do not ask"), words);
+                .value("--to", "offset", "the new offset: start, end, 42, -10, +5, @-1h or @2026-11-01")
+                .value("-t,--topic", "topic", "reset only this topic; can be repeated")
+                .flag("--dry-run", "show what would change, and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
-        if (!given.has("--to")) throw given.grammar().misused("needs --to");
+        if (!given.has("--to")) throw given.grammar().misused("--to is required");
         Span span = Span.parse(given.get("--to", ""), System.currentTimeMillis(), given.grammar());
-        if (span.to() != null) throw given.grammar().misused("--to is one offset or time");
+        if (span.to() != null) throw given.grammar().misused("--to takes one offset or time, not a range");
         return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name, span));
     }
 
@@ -111,7 +111,7 @@ public final class Group {
         if (partitions.isEmpty()) partitions.addAll(now.keySet());
         if (partitions.isEmpty()) {
             if (!isShared) groups.describe(name);
-            throw given.grammar().misused("group '" + name + "' has no offsets: say which --topic");
+            throw given.grammar().misused("group '" + name + "' has no committed offsets: name a topic with --topic");
         }
         Map<TopicPartition, Long> then = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
         admin.offsets(partitions, Admin.LATEST).forEach((each, end) -> then.merge(each, end, Math::min));
@@ -120,7 +120,7 @@ public final class Group {
                 now.containsKey(each) ? now.get(each) : "-", offset));
         table.print(terminal.out());
         if (given.has("--dry-run")) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, "sets these offsets of group " + name)) return Exit.FAILED;
+        if (!Session.isConfirmed(terminal, given, "This will set these offsets of group " + name)) return Exit.FAILED;
         if (!isShared) groups.commit(name, then);
         else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
         return Exit.OK;
@@ -136,7 +136,7 @@ public final class Group {
 
     private static int delete(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau group delete NAME [--yes]")
-                .flag("-y,--yes", "do not ask"), words);
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
@@ -144,7 +144,8 @@ public final class Group {
             boolean isShared = cluster.admin().groups().shares().find(name) != null;
             int count = offsets(cluster, name, isShared).size();
             if (!isShared) groups.describe(name);
-            if (!Session.isConfirmed(terminal, given, "deletes group " + name + " with its " + count + " offsets")) {
+            if (!Session.isConfirmed(terminal, given,
+                    "This will delete group " + name + " with its " + count + " offsets.")) {
                 return Exit.FAILED;
             }
             groups.delete(name);

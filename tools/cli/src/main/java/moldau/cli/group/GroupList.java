@@ -20,9 +20,9 @@ public final class GroupList {
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau groups [--type consumer] [--state empty] [-o json|name]")
-                .choice("--type", "classic|consumer|share|streams", "only these; may be repeated")
-                .choice("--state", STATES, "only these; may be repeated")
-                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .choice("--type", "classic|consumer|share|streams", "list only groups that match; can be repeated")
+                .choice("--state", STATES, "list only groups that match; can be repeated")
+                .choice("-o,--output", "json|name", "print one line of JSON for each entry, or only the names"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
             List<ListGroupsResponse.Group> groups = cluster.admin().groups()

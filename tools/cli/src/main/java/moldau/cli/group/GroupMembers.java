@@ -16,7 +16,7 @@ final class GroupMembers {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau group members NAME [-o json]")
-                .choice("-o,--output", "json", "a line of JSON for each member"), words);
+                .choice("-o,--output", "json", "print one line of JSON for each member"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {

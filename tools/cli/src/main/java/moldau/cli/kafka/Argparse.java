@@ -14,7 +14,7 @@ final class Argparse {
 
     /// @param usage begins with the program, after which come a blank and its options
     static Grammar grammar(String usage) {
-        return new Grammar(usage, Grammar.Voice.ARGPARSE).flag("-h,--help", "show this help message and exit");
+        return new Grammar(usage, Grammar.Voice.ARGPARSE).withHelp();
     }
 
     /// The part of a command line before its verb, and that after it: each has options of its own.

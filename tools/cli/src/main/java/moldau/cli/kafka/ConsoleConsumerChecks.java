@@ -13,13 +13,13 @@ final class ConsoleConsumerChecks {
     /// @throws Failure if options contradict each other or `settings`
     static void check(Arguments given, Map<String, String> settings) {
         if (given.has("--topic") == given.has("--include")) {
-            throw given.grammar().misused("Exactly one of the following arguments is required: [topic], [include]");
+            throw given.grammar().misused("Give either --topic or --include, but not both.");
         }
         if (given.has("--partition") && !given.has("--topic")) {
-            throw given.grammar().misused("The topic is required when partition is specified.");
+            throw given.grammar().misused("--partition needs --topic.");
         }
         if (given.has("--offset") && !given.has("--partition")) {
-            throw given.grammar().misused("The partition is required when offset is specified.");
+            throw given.grammar().misused("--offset needs --partition.");
         }
         offset(given);
         start(given, settings);
@@ -30,15 +30,14 @@ final class ConsoleConsumerChecks {
         String offset = given.get("--offset", "latest");
         boolean isWord = offset.equalsIgnoreCase("earliest") || offset.equalsIgnoreCase("latest");
         if (isWord || offset.matches("\\d{1,18}")) return;
-        throw given.grammar().misused("The provided offset value '" + offset
-                + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.");
+        throw given.grammar().misused("--offset must be earliest, latest or a non-negative number, not '" + offset
+                + "'.");
     }
 
     private static void start(Arguments given, Map<String, String> settings) {
         String reset = settings.get("auto.offset.reset");
         if (reset == null || !given.has("--from-beginning") || reset.equals("earliest")) return;
-        throw Failure.usage("Can't simultaneously specify --from-beginning and 'auto.offset.reset=" + reset
-                + "', please remove one option");
+        throw Failure.usage("--from-beginning contradicts auto.offset.reset=" + reset + ". Remove one of them.");
     }
 
     private static void groups(Arguments given, Map<String, String> settings) {
@@ -46,12 +45,11 @@ final class ConsoleConsumerChecks {
         if (given.has("--group")) groups.add(given.get("--group", ""));
         if (settings.containsKey("group.id")) groups.add(settings.get("group.id"));
         if (groups.size() > 1) {
-            throw given.grammar().misused("The group ids provided in different places (directly using '--group', via "
-                    + "'--consumer-property', or via '--consumer.config') do not match. Detected group ids: "
+            throw given.grammar().misused("--group and the consumer's settings name different groups: "
                     + groups.stream().map(each -> "'" + each + "'").collect(Collectors.joining(", ")));
         }
         if (!groups.isEmpty() && given.has("--partition")) {
-            throw given.grammar().misused("Options group and partition cannot be specified together.");
+            throw given.grammar().misused("--group and --partition cannot be used together.");
         }
     }
 }

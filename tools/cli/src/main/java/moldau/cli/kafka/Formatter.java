@@ -61,8 +61,8 @@ final class Formatter {
             case "DoubleDeserializer" -> Kind.DOUBLE;
             case "UUIDDeserializer" -> Kind.UUID;
             case "BooleanDeserializer" -> Kind.BOOLEAN;
-            default -> throw Failure.usage("Class " + name + " could not be found: only Kafka's own deserializers"
-                    + " of strings, bytes, numbers, booleans and UUIDs are there");
+            default -> throw Failure.usage("Class " + name + " could not be found: only Kafka's deserializers for"
+                    + " strings, bytes, numbers, booleans and UUIDs are supported");
         };
     }
 

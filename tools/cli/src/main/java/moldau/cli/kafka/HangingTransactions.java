@@ -28,11 +28,10 @@ final class HangingTransactions {
 
     static void print(PrintStream out, Arguments given, ClusterClients cluster) {
         if (!given.has("--topic") && !given.has("--broker-id")) {
-            throw Failure.of(Exit.FAILED, "", "The `find-hanging` command requires either --topic or --broker-id"
-                    + " to limit the scope of the search");
+            throw Failure.of(Exit.FAILED, "", "find-hanging needs --topic or --broker-id.");
         }
         if (given.has("--partition") && !given.has("--topic")) {
-            throw Failure.of(Exit.FAILED, "", "The --partition argument requires --topic to be provided");
+            throw Failure.of(Exit.FAILED, "", "--partition needs --topic.");
         }
         long nowMs = System.currentTimeMillis();
         long sinceMs = nowMs - TimeUnit.MINUTES.toMillis(given.integer("--max-transaction-timeout", MINUTES_MAX));

@@ -103,31 +103,36 @@ final class KafkaAcls {
     private static Grammar grammar() {
         return new Grammar("kafka-acls.sh --bootstrap-server host:port --list|--add|--remove ...",
                 Grammar.Voice.KAFKAS)
-                .value("--bootstrap-server", "host:port,...", "where the cluster is")
-                .value("--bootstrap-controller", "host:port,...", "controllers, instead of brokers")
-                .value("--command-config", "file", "settings of the connection")
-                .flag("--add", "add rules")
-                .flag("--remove", "take rules away: those given, or all of a resource")
-                .flag("--list", "list rules, of some resources or of all")
-                .value("--topic", "topic", "a topic; * for all; may be repeated, as those below")
-                .value("--group", "group", "a group")
-                .value("--transactional-id", "id", "a transactional id")
-                .value("--delegation-token", "token", "a delegation token")
-                .value("--user-principal", "user", "a user, for rights to its tokens")
-                .flag("--cluster", "the cluster itself")
+                .connection("--bootstrap-server", "host:port,...", "the brokers to connect to")
+                .connection("--bootstrap-controller", "host:port,...",
+                        "connect to these controllers instead of brokers")
+                .connection("--command-config", "file", "a properties file with client settings, such as TLS and SASL")
+                .flag("--add", "add ACLs")
+                .flag("--remove", "remove the given ACLs, or all ACLs of a resource")
+                .flag("--list", "list the ACLs of the given resources, or all ACLs")
+                .value("--topic", "topic", "a topic, or * for all topics; can be repeated")
+                .value("--group", "group", "a group, or * for all groups; can be repeated")
+                .value("--transactional-id", "id", "a transactional id, or * for all; can be repeated")
+                .value("--delegation-token", "token", "a delegation token, or * for all; can be repeated")
+                .value("--user-principal", "user", "a user, for ACLs on that user's delegation tokens")
+                .flag("--cluster", "the cluster resource")
                 .value("--resource-pattern-type", "ANY|MATCH|LITERAL|PREFIXED",
-                        "how names are meant: literal if not given; any and match only to list and to remove")
-                .value("--operation", "operation", "what is allowed or denied: Read, Write, ...; all if not given")
-                .value("--allow-principal", "User:name", "whom it is allowed")
-                .value("--deny-principal", "User:name", "whom it is denied")
-                .value("--allow-host", "address", "from where; * if not given")
-                .value("--deny-host", "address", "from where not; * if not given")
-                .value("--principal", "User:name", "list only its rules")
-                .flag("--producer", "what a producer needs: Write, Describe and Create on its topics")
-                .flag("--consumer", "what a consumer needs: Read and Describe on its topics, Read on its group")
+                        "how resource names are matched (default: literal); any and match work only with --list and"
+                                + " --remove")
+                .value("--operation", "operation", "the operation to allow or deny: Read, Write, Create, Delete,"
+                        + " Alter, Describe, ClusterAction, DescribeConfigs, AlterConfigs, IdempotentWrite,"
+                        + " CreateTokens, DescribeTokens, TwoPhaseCommit or All (default)")
+                .value("--allow-principal", "User:name", "the principal to allow, such as User:alice")
+                .value("--deny-principal", "User:name", "the principal to deny")
+                .value("--allow-host", "address", "the client address to allow (default: *)")
+                .value("--deny-host", "address", "the client address to deny (default: *)")
+                .value("--principal", "User:name", "list only the ACLs of this principal")
+                .flag("--producer", "the ACLs that a producer needs: Write, Describe and Create on its topics")
+                .flag("--consumer",
+                        "the ACLs that a consumer needs: Read and Describe on its topics, and Read on its group")
                 .flag("--idempotent", "with --producer: IdempotentWrite on the cluster")
-                .flag("--force", "do not ask")
-                .flag("--help", "this");
+                .flag("--force", "do not ask for confirmation")
+                .flag("--help", "show this help");
     }
 
     private static void check(Arguments given) {
@@ -135,45 +140,45 @@ final class KafkaAcls {
         boolean servers = given.has("--bootstrap-server");
         boolean controllers = given.has("--bootstrap-controller");
         if (servers && controllers) {
-            throw grammar.misused("Only one of --bootstrap-server or --bootstrap-controller must be specified");
+            throw grammar.misused("--bootstrap-server and --bootstrap-controller cannot be used together.");
         }
         if (!servers && !controllers) {
-            throw grammar.misused("One of --bootstrap-server or --bootstrap-controller must be specified");
+            throw grammar.misused("Give --bootstrap-server or --bootstrap-controller.");
         }
         if (List.of("--add", "--remove", "--list").stream().filter(given::has).count() != 1) {
-            throw grammar.misused("Command must include exactly one action: --list, --add, --remove. ");
+            throw grammar.misused("Choose one action: --list, --add or --remove.");
         }
         Tool.conflicts(given, "--list", "--producer", "--consumer", "--allow-host", "--allow-principal",
                 "--deny-host", "--deny-principal");
         Tool.conflicts(given, "--producer", "--operation", "--deny-principal", "--deny-host");
         Tool.conflicts(given, "--consumer", "--operation", "--deny-principal", "--deny-host");
         if (given.has("--principal") && !given.has("--list")) {
-            throw grammar.misused("The --principal option is only available if --list is set");
+            throw grammar.misused("--principal works only with --list.");
         }
         if (given.has("--producer") && !given.has("--topic")) {
-            throw grammar.misused("With --producer you must specify a --topic");
+            throw grammar.misused("--producer needs --topic.");
         }
         if (given.has("--idempotent") && !given.has("--producer")) {
-            throw grammar.misused("The --idempotent option is only available if --producer is set");
+            throw grammar.misused("--idempotent works only with --producer.");
         }
         boolean isConsumer = given.has("--topic") && given.has("--group")
                 && (given.has("--producer") || !given.has("--cluster") && !given.has("--transactional-id"));
         if (given.has("--consumer") && !isConsumer) {
-            throw grammar.misused("With --consumer you must specify a --topic and a --group and no --cluster or"
-                    + " --transactional-id option should be specified.");
+            throw grammar.misused("--consumer needs --topic and --group. Without --producer, it takes no --cluster or"
+                    + " --transactional-id.");
         }
     }
 
     private void add(ClusterClients cluster) {
         PatternType pattern = pattern();
         if (pattern != PatternType.LITERAL && pattern != PatternType.PREFIXED) {
-            throw given.grammar().misused("A '--resource-pattern-type' value of '" + pattern
-                    + "' is not valid when adding acls.");
+            throw given.grammar().misused("--add cannot use the resource pattern type '" + pattern
+                    + "'. Use literal or prefixed.");
         }
         Map<Resource, Set<Entry>> rules = rules();
         if (rules.values().stream().anyMatch(Set::isEmpty)) {
             throw given.grammar().misused(
-                    "You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.");
+                    "--add needs --allow-principal or --deny-principal.");
         }
         var links = cluster.admin().links();
         rules.forEach((resource, entries) -> {
@@ -349,8 +354,8 @@ final class KafkaAcls {
             resources.add(new Resource(ResourceType.USER, each.strip(), pattern));
         }
         if (resources.isEmpty() && isNeeded) {
-            throw given.grammar().misused("You must provide at least one resource: --topic <topic> or --cluster or"
-                    + " --group <group> or --delegation-token <Delegation Token ID>");
+            throw given.grammar().misused("Name a resource with --topic, --group, --cluster, --transactional-id,"
+                    + " --delegation-token or --user-principal.");
         }
         return resources;
     }

@@ -65,19 +65,21 @@ final class KafkaCluster {
         Grammar grammar = Argparse.grammar("kafka-cluster " + verb
                 + " [-h] [--config CONFIG] [--command-config COMMAND_CONFIG]" + own
                 + " (--bootstrap-server BOOTSTRAP_SERVER | --bootstrap-controller BOOTSTRAP_CONTROLLER)")
-                .value("-b,--bootstrap-server", "BOOTSTRAP_SERVER", "brokers, as host:port,...")
-                .value("-C,--bootstrap-controller", "BOOTSTRAP_CONTROLLER", "controllers, instead of brokers")
-                .value("--config", "CONFIG", "the older name of --command-config")
-                .value("-c,--command-config", "COMMAND_CONFIG", "settings of the connection");
+                .connection("-b,--bootstrap-server", "BOOTSTRAP_SERVER", "the brokers to connect to, as host:port,...")
+                .connection("-C,--bootstrap-controller", "BOOTSTRAP_CONTROLLER",
+                        "connect to these controllers instead of brokers")
+                .connection("--config", "CONFIG", "an older name of --command-config")
+                .connection("-c,--command-config", "COMMAND_CONFIG",
+                        "a properties file with client settings, such as TLS and SASL");
         boolean forgets = verb.startsWith("unregister");
-        if (forgets) grammar.value("-i,--id", "ID", "of the node to forget");
-        if (verb.equals("list-endpoints")) grammar.flag("--include-fenced-brokers", "also those that are out");
+        if (forgets) grammar.value("-i,--id", "ID", "the id of the node to unregister");
+        if (verb.equals("list-endpoints")) grammar.flag("--include-fenced-brokers", "also list fenced brokers");
         Arguments given = Argparse.read(terminal.out(), grammar, words,
                 forgets ? new String[] {"--id"} : new String[0]);
         if (given == null) return null;
         Argparse.needsOne(given, "--bootstrap-server", "--bootstrap-controller");
         if (given.has("--config") && given.has("--command-config")) {
-            throw Failure.usage("--config and --command-config cannot be specified together.");
+            throw Failure.usage("--config and --command-config cannot be used together.");
         }
         return given;
     }
@@ -86,7 +88,7 @@ final class KafkaCluster {
         boolean areControllers = given.has("--bootstrap-controller");
         boolean withFenced = given.has("--include-fenced-brokers");
         if (areControllers && withFenced) {
-            throw Failure.usage("The option --include-fenced-brokers is only supported with --bootstrap-server option");
+            throw Failure.usage("--include-fenced-brokers works only with --bootstrap-server.");
         }
         var nodes = new ArrayList<>(cluster.admin().describeCluster(withFenced).brokers());
         nodes.sort((a, b) -> Integer.compare(a.brokerId(), b.brokerId()));

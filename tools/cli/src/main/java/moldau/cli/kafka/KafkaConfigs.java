@@ -50,22 +50,29 @@ final class KafkaConfigs {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-configs.sh --describe|--alter --entity-type type --entity-name name")
-                .flag("--describe", "show").flag("--alter", "change").flag("--all", "also what is not set here")
+                .flag("--describe", "show the settings of an entity").flag("--alter", "change the settings of an"
+                        + " entity").flag("--all", "with --describe, also show inherited and default values")
                 .value("--entity-type", "type", String.join(", ", TYPES))
-                .value("--entity-name", "name", "which one").flag("--entity-default", "the default of all")
-                .value("--topic", "name", "--entity-type topics --entity-name")
-                .value("--broker", "id", "--entity-type brokers --entity-name").flag("--broker-defaults",
-                        "of all brokers")
-                .value("--broker-logger", "id", "--entity-type broker-loggers --entity-name")
-                .value("--group", "name", "--entity-type groups --entity-name")
-                .value("--client-metrics", "name", "--entity-type client-metrics --entity-name")
-                .value("--user", "name", "--entity-type users --entity-name").flag("--user-defaults", "of all users")
-                .value("--client", "id", "--entity-type clients --entity-name")
-                .flag("--client-defaults", "of all clients")
-                .value("--ip", "address", "--entity-type ips --entity-name").flag("--ip-defaults", "of all addresses")
-                .value("--add-config", "k=v,k=[a,b]", "what to set").value("--add-config-file", "file", "what to set")
-                .value("--delete-config", "k,k", "what to unset")
-                .value("--bootstrap-controller", "host:port", "controllers, instead of brokers");
+                .value("--entity-name", "name", "the name of the entity: a topic, broker id, user, client id, IP"
+                        + " address or group").flag("--entity-default",
+                        "use the default entity, which applies to all users, clients, brokers or IP addresses")
+                .value("--topic", "name", "the topic; short for --entity-type topics --entity-name")
+                .value("--broker", "id", "the broker; short for --entity-type brokers --entity-name")
+                .flag("--broker-defaults",
+                        "use the defaults of all brokers")
+                .value("--broker-logger", "id", "the broker whose log levels to use")
+                .value("--group", "name", "the group; short for --entity-type groups --entity-name")
+                .value("--client-metrics", "name", "the client metrics subscription")
+                .value("--user", "name", "the user; short for --entity-type users --entity-name")
+                .flag("--user-defaults", "use the default quotas of all users")
+                .value("--client", "id", "the client id; short for --entity-type clients --entity-name")
+                .flag("--client-defaults", "use the default quotas of all client ids")
+                .value("--ip", "address", "the IP address; short for --entity-type ips --entity-name")
+                .flag("--ip-defaults", "use the default quota of all IP addresses")
+                .value("--add-config", "k=v,k=[a,b]", "the settings to add or change")
+                .value("--add-config-file", "file", "a properties file with settings to add or change")
+                .value("--delete-config", "k,k", "the settings to remove")
+                .connection("--bootstrap-controller", "host:port", "connect to these controllers instead of brokers");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -102,7 +109,7 @@ final class KafkaConfigs {
     /// @return the one type of entities that was named, or users and clients
     private static List<String> check(Arguments given) {
         if (given.has("--describe") == given.has("--alter")) {
-            throw given.grammar().misused("Command must include exactly one action: --describe, --alter");
+            throw given.grammar().misused("Choose one action: --describe or --alter.");
         }
         var types = new ArrayList<>(given.all("--entity-type"));
         SHORTS.forEach((option, type) -> {
@@ -115,22 +122,35 @@ final class KafkaConfigs {
         boolean server = given.has("--bootstrap-server");
         boolean controller = given.has("--bootstrap-controller");
         if (server && controller) {
-            throw given.grammar().misused("Only one of --bootstrap-server or --bootstrap-controller can be specified");
+            throw given.grammar().misused("--bootstrap-server and --bootstrap-controller cannot be used together.");
         }
         if (!server && !controller) {
-            throw given.grammar().misused("Either --bootstrap-server or --bootstrap-controller must be specified.");
+            throw given.grammar().misused("Give --bootstrap-server or --bootstrap-controller.");
         }
         for (String each : types) {
             if (TYPES.contains(each)) continue;
-            throw given.grammar().misused("Invalid entity type " + each + ", the entity type must be one of "
-                    + String.join(", ", TYPES) + " with a --bootstrap-server or --bootstrap-controller argument");
+            throw given.grammar().misused("'" + each + "' is not an entity type. Choose from "
+                    + String.join(", ", TYPES) + ".");
         }
-        if (types.isEmpty()) throw given.grammar().misused("At least one entity type must be specified");
+        if (types.isEmpty()) throw given.grammar().misused(
+                "Give --entity-type, or an option such as --topic or --user.");
         if (types.size() > 1 && !(types.size() == 2 && types.containsAll(List.of("users", "clients")))) {
-            throw given.grammar().misused("Only 'users' and 'clients' entity types may be specified together");
+            throw given.grammar().misused("Give one entity type. Only users and clients can be combined.");
         }
         if (given.has("--alter")) checkAlter(given, types.getFirst());
         return types;
+    }
+
+    /// An empty name stands for the default entity in this class. On a command line it is more likely an unset shell
+    /// variable, which must not change the quota or the settings of everybody.
+    private static void checkNames(Arguments given) {
+        var options = new ArrayList<>(SHORTS.keySet());
+        options.add("--entity-name");
+        for (String option : options) {
+            if (option.endsWith("defaults") || !given.all(option).contains("")) continue;
+            throw given.grammar().misused("The value of " + option + " is empty. To mean the default entity, use"
+                    + " --entity-default.");
+        }
     }
 
     /// Names go with types by their order; types that are left over stand for all of theirs.
@@ -144,13 +164,16 @@ final class KafkaConfigs {
         List<String> shorts = SHORTS.keySet().stream().filter(given::has).toList();
         if (!shorts.isEmpty() && (given.has("--entity-type") || !names.isEmpty())) {
             throw given.grammar().misused(
-                    "--entity-{type,name,default} should not be used in conjunction with specific entity flags");
+                    "Options such as --user and --client cannot be mixed with --entity-type, --entity-name or"
+                            + " --entity-default.");
         }
         for (String each : shorts) names.add(each.endsWith("defaults") ? QuotaConfigs.DEFAULT : given.get(each, ""));
         if (given.has("--alter") && names.size() != types.size()) {
-            throw given.grammar().misused("An entity name must be specified for every entity type");
+            throw given.grammar().misused(
+                    "With --alter, each --entity-type needs its own --entity-name or --entity-default.");
         }
-        if (names.size() > types.size()) throw given.grammar().misused("More entity names specified than entity types");
+        if (names.size() > types.size()) throw given.grammar().misused(
+                "Each --entity-name or --entity-default needs its own --entity-type.");
         var parts = new ArrayList<QuotaConfigs.Part>();
         for (int i = 0; i < types.size(); i++) {
             parts.add(new QuotaConfigs.Part(types.get(i), i < names.size() ? names.get(i) : null));
@@ -159,20 +182,20 @@ final class KafkaConfigs {
     }
 
     private static void checkAlter(Arguments given, String type) {
+        checkNames(given);
         boolean hasDefault = type.equals("brokers") || QuotaConfigs.TYPES.containsKey(type);
         boolean hasName = given.has("--entity-name") || SHORTS.keySet().stream().anyMatch(given::has)
                 || given.has("--entity-default") && hasDefault;
         if (!hasName && hasDefault) {
-            throw given.grammar().misused("An entity-name or default entity must be specified with --alter of users,"
-                    + " clients, brokers or ips");
+            throw given.grammar().misused("--alter needs --entity-name, or --entity-default to change the default.");
         }
-        if (!hasName) throw given.grammar().misused("An entity name must be specified with --alter of " + type);
+        if (!hasName) throw given.grammar().misused("--alter needs --entity-name for the entity type " + type);
         if (given.has("--add-config") && given.has("--add-config-file")) {
-            throw given.grammar().misused("Only one of --add-config or --add-config-file must be specified");
+            throw given.grammar().misused("--add-config and --add-config-file cannot be used together.");
         }
         if (!given.has("--add-config") && !given.has("--add-config-file") && !given.has("--delete-config")) {
             throw given.grammar().misused(
-                    "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter");
+                    "--alter needs something to change: --add-config, --add-config-file or --delete-config.");
         }
     }
 
@@ -194,7 +217,7 @@ final class KafkaConfigs {
         if (name != null) {
             if (type.startsWith("broker") && !name.matches("-?\\d*")) {
                 throw given.grammar().misused(
-                        "The entity name for " + type + " must be a valid integer broker id, but it is: " + name);
+                        "The entity type " + type + " needs a broker id as its name, not " + name);
             }
             return List.of(new Entity(number, kind, name));
         }
@@ -288,8 +311,8 @@ final class KafkaConfigs {
         for (int from = 0; from < text.length(); ) {
             int equals = text.indexOf('=', from);
             if (equals < 0) {
-                throw given.grammar().misused("requirement failed: Invalid entity config: all configs to be added must"
-                        + " be in the format \"key=val\" or  \"key=[val1,val2]\" to group values which contain commas.");
+                throw given.grammar().misused("--add-config takes key=value pairs, separated by commas. Put a value"
+                        + " that contains commas in brackets: key=[a,b].");
             }
             boolean isBracketed = equals + 1 < text.length() && text.charAt(equals + 1) == '[';
             int end = isBracketed ? text.indexOf(']', equals) : text.indexOf(',', equals);

@@ -42,22 +42,26 @@ final class KafkaConsoleConsumer {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-console-consumer.sh --topic topic --bootstrap-server host:port")
-                .value("--topic", "topic", "what to read").value("--include", "regex", "topics to read")
-                .value("--partition", "number", "one partition, from --offset on")
-                .value("--offset", "offset", "a number, earliest or latest")
-                .value("--group", "group", "as a member of this group")
-                .flag("--from-beginning", "from the first record on, if the group has no offset")
-                .value("--max-messages", "count", "stop after so many").value("--timeout-ms", "ms",
-                        "stop if nothing comes")
+                .value("--topic", "topic", "the topic to read")
+                .value("--include", "regex", "read all topics that match this regular expression")
+                .value("--partition", "number", "read only this partition, starting at --offset")
+                .value("--offset", "offset", "where to start in --partition: a number, earliest or latest")
+                .value("--group", "group", "join this consumer group")
+                .flag("--from-beginning", "start at the earliest offset if the group has no committed offset")
+                .value("--max-messages", "count", "stop after this many records").value("--timeout-ms", "ms",
+                        "stop if no record arrives for this long")
                 .value("--isolation-level", "level", "read_committed or read_uncommitted")
-                .value("--command-property,--consumer-property", "key=value", "a setting of the consumer")
-                .value("--consumer.config", "file", "the old name of --command-config")
-                .value("--formatter-property,--property", "key=value", "print.key, print.offset, key.separator, ...")
-                .value("--formatter-config", "file", "properties of the formatter")
-                .value("--formatter", "class", "one of Kafka's own")
-                .value("--key-deserializer", "class", "one of Kafka's own").value("--value-deserializer", "class",
-                        "one of Kafka's own")
-                .flag("--skip-message-on-error", "passed over").flag("--enable-systest-events", "passed over");
+                .value("--command-property,--consumer-property", "key=value", "a consumer setting; can be repeated")
+                .connection("--consumer.config", "file", "an older name of --command-config")
+                .value("--formatter-property,--property", "key=value",
+                        "a formatter setting, such as print.key, print.offset or key.separator")
+                .value("--formatter-config", "file", "a properties file with formatter settings")
+                .value("--formatter", "class", "the class to use; only Kafka's built-in classes are supported")
+                .value("--key-deserializer", "class", "the class to use; only Kafka's built-in classes are supported")
+                .value("--value-deserializer", "class",
+                        "the class to use; only Kafka's built-in classes are supported")
+                .flag("--skip-message-on-error", "accepted for compatibility, and ignored")
+                .flag("--enable-systest-events", "accepted for compatibility, and ignored");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -114,7 +118,7 @@ final class KafkaConsoleConsumer {
             }
             Output.endIfUnread();
             if (timeoutMs >= 0 && System.nanoTime() - lastNs > timeoutMs * 1_000_000L) {
-                terminal.err().println("No message came in " + timeoutMs + " ms");
+                terminal.err().println("No record arrived within " + timeoutMs + " ms");
                 return;
             }
         }

@@ -37,15 +37,17 @@ final class KafkaConsoleProducer {
 
     private static Grammar grammar() {
         Grammar grammar = Tool.grammar("kafka-console-producer.sh --topic topic --bootstrap-server host:port")
-                .value("--topic", "topic", "REQUIRED: where events go")
-                .value("--command-property,--producer-property", "key=value", "a setting of the producer")
-                .value("--producer.config", "file", "the old name of --command-config")
-                .value("--reader-property,--property", "key=value", "parse.key, key.separator, parse.headers, ...")
-                .value("--reader-config", "file", "properties of the reader")
-                .value("--line-reader", "class", "only the reader of lines is there")
-                .optional("--compression-codec", "codec", "none, gzip, snappy, lz4, zstd; gzip if bare")
-                .flag("--sync", "wait for each line");
-        for (String[] each : SETTINGS) grammar.value(each[0], "value", "the setting " + each[1]);
+                .value("--topic", "topic", "REQUIRED: the topic to write to")
+                .value("--command-property,--producer-property", "key=value", "a producer setting; can be repeated")
+                .connection("--producer.config", "file", "an older name of --command-config")
+                .value("--reader-property,--property", "key=value",
+                        "a setting of the line reader, such as parse.key, key.separator or parse.headers")
+                .value("--reader-config", "file", "a properties file with settings of the line reader")
+                .value("--line-reader", "class", "the reader class; only Kafka's LineMessageReader is supported")
+                .optional("--compression-codec", "codec",
+                        "none, gzip, snappy, lz4 or zstd; gzip if the value is omitted")
+                .flag("--sync", "wait for each record to be acknowledged before sending the next");
+        for (String[] each : SETTINGS) grammar.value(each[0], "value", "sets the producer's " + each[1]);
         return grammar;
     }
 

@@ -20,34 +20,37 @@ final class KafkaConsoleShareConsumer {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-console-share-consumer.sh --topic topic --bootstrap-server host:port")
-                .value("--topic", "topic", "what to read").value("--group", "group", "the share group; else " + GROUP)
-                .value("--max-messages", "count", "stop after so many")
-                .value("--timeout-ms", "ms", "stop if nothing comes")
-                .flag("--reject", "reject what is printed").flag("--release", "release what is printed")
-                .flag("--reject-message-on-error", "reject what cannot be printed, and go on")
-                .value("--command-property,--consumer-property", "key=value", "a setting of the consumer")
-                .value("--consumer-config", "file", "the old name of --command-config")
-                .value("--formatter-property,--property", "key=value", "print.key, print.delivery, key.separator, ...")
-                .value("--formatter-config", "file", "properties of the formatter")
-                .value("--formatter", "class", "one of Kafka's own")
-                .value("--key-deserializer", "class", "one of Kafka's own")
-                .value("--value-deserializer", "class", "one of Kafka's own")
-                .flag("--enable-systest-events", "passed over");
+                .value("--topic", "topic", "the topic to read")
+                .value("--group", "group", "the share group to join; the default is " + GROUP)
+                .value("--max-messages", "count", "stop after this many records")
+                .value("--timeout-ms", "ms", "stop if no record arrives for this long")
+                .flag("--reject", "reject each record instead of accepting it")
+                .flag("--release", "release each record instead of accepting it")
+                .flag("--reject-message-on-error", "reject a record that cannot be formatted, and continue")
+                .value("--command-property,--consumer-property", "key=value", "a consumer setting; can be repeated")
+                .connection("--consumer-config", "file", "an older name of --command-config")
+                .value("--formatter-property,--property", "key=value",
+                        "a formatter setting, such as print.key, print.delivery or key.separator")
+                .value("--formatter-config", "file", "a properties file with formatter settings")
+                .value("--formatter", "class", "the class to use; only Kafka's built-in classes are supported")
+                .value("--key-deserializer", "class", "the class to use; only Kafka's built-in classes are supported")
+                .value("--value-deserializer", "class", "the class to use; only Kafka's built-in classes are supported")
+                .flag("--enable-systest-events", "accepted for compatibility, and ignored");
     }
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
-        if (!given.has("--topic")) throw given.grammar().misused("--topic is a required argument");
+        if (!given.has("--topic")) throw given.grammar().misused("Give --topic.");
         if (given.has("--reject") && given.has("--release")) {
-            throw given.grammar().misused("At most one of --reject and --release may be specified.");
+            throw given.grammar().misused("--reject and --release cannot be used together.");
         }
         Map<String, String> settings = Tool.settings(
                 given, given.has("--consumer-config") ? "--consumer-config" : "--command-config",
                         "--consumer-property");
         String group = given.get("--group", settings.getOrDefault("group.id", GROUP));
         if (!settings.getOrDefault("group.id", group).equals(group)) {
-            throw given.grammar().misused("--group says " + group + ", and group.id says " + settings.get("group.id"));
+            throw given.grammar().misused("--group is " + group + ", but group.id is " + settings.get("group.id"));
         }
         settings.put("group.id", group);
         settings.putIfAbsent("client.id", GROUP);
@@ -74,7 +77,7 @@ final class KafkaConsoleShareConsumer {
             if (reader.read(max, job -> print(terminal, given, formatter, job))) {
                 lastNanos = System.nanoTime();
             } else if (timeoutMs >= 0 && (System.nanoTime() - lastNanos) / 1_000_000 > timeoutMs) {
-                terminal.err().println("No message came in " + timeoutMs + " ms");
+                terminal.err().println("No record arrived within " + timeoutMs + " ms");
                 return;
             }
         }

@@ -35,15 +35,22 @@ final class KafkaConsumerGroups {
     private static Grammar grammar() {
         return OffsetReset.options(Tool.grammar(
                         "kafka-consumer-groups.sh --list|--describe|--reset-offsets|--delete|--delete-offsets")
-                .flag("--list", "names").flag("--describe", "offsets and lag").flag("--delete", "delete groups")
-                .flag("--reset-offsets", "set offsets").flag("--delete-offsets", "forget offsets of topics")
-                .value("--validate-regex", "regex", "whether groups can subscribe by it")
-                .value("--group", "group", "may be repeated").flag("--all-groups", "every group")
-                .value("--topic", "topic[:0,1]", "may be repeated").flag("--all-topics", "every topic of the group")
-                .flag("--members", "describe members").flag("--offsets", "describe offsets, the default")
-                .optional("--state", "state", "describe the state; list with it, or only those")
-                .optional("--type", "type", "list with the type, or only those").flag("--verbose", "more"))
-                .value("--timeout", "ms", "how long an answer may take");
+                .flag("--list", "list the names").flag("--describe", "show the offsets and consumer lag of groups")
+                .flag("--delete", "delete groups")
+                .flag("--reset-offsets", "reset the offsets of groups that have no active members")
+                .flag("--delete-offsets", "delete a group's offsets for the given topics")
+                .value("--validate-regex", "regex", "check whether a regular expression is valid for a subscription")
+                .value("--group", "group", "the name to act on; can be repeated")
+                .flag("--all-groups", "act on all groups")
+                .value("--topic", "topic[:0,1]", "the name to act on; can be repeated")
+                .flag("--all-topics", "act on all topics of the group")
+                .flag("--members", "with --describe, show the members")
+                .flag("--offsets", "with --describe, show the offsets (default)")
+                .optional("--state", "state", "with --describe, show the state; with --list, show the states or list"
+                        + " only groups in these states")
+                .optional("--type", "type", "with --list, show the types or list only groups of these types")
+                .flag("--verbose", "show more columns"))
+                .value("--timeout", "ms", "how long to wait for a response");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -52,7 +59,7 @@ final class KafkaConsumerGroups {
         if (!given.has("--validate-regex")) Tool.needs(given, "--bootstrap-server");
         checkActions(terminal, given);
         if (ACTIONS.stream().filter(given::has).count() != 1) {
-            throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS));
+            throw given.grammar().misused("Choose one action: " + String.join(", ", ACTIONS));
         }
         if (given.has("--validate-regex")) return validate(terminal.out(), given.get("--validate-regex", ""));
         try (ClusterClients cluster = Tool.open(terminal, given)) {
@@ -72,11 +79,12 @@ final class KafkaConsumerGroups {
             needsGroup(given, "--delete");
             if (given.has("--topic")) {
                 throw given.grammar().misused(
-                        "The consumer does not support topic-specific offset deletion from a consumer group.");
+                        "--delete removes whole groups and takes no --topic. Use --delete-offsets to delete the"
+                                + " offsets of a topic.");
             }
         }
         if (given.has("--delete-offsets") && !(given.has("--group") && given.has("--topic"))) {
-            throw given.grammar().misused("Option [delete-offsets] takes the following options: [group], [topic]");
+            throw given.grammar().misused("--delete-offsets needs --group and --topic.");
         }
         if (given.has("--reset-offsets")) OffsetReset.check(terminal, given, OffsetReset.Kind.CONSUMER);
         Tool.conflicts(given, "--group", "--all-groups", "--list");
@@ -87,17 +95,17 @@ final class KafkaConsumerGroups {
         needsGroup(given, "--describe");
         if (List.of("--members", "--offsets", "--state").stream().filter(given::has).count() > 1) {
             throw given.grammar().misused(
-                    "Option [describe] takes at most one of these options: [members], [offsets], [state]");
+                    "--describe takes only one of --members, --offsets and --state.");
         }
         if (!given.get("--state", "").isEmpty()) {
-            throw given.grammar().misused("Option [describe] does not take a value for [state]");
+            throw given.grammar().misused("With --describe, --state takes no value.");
         }
     }
 
     static void needsGroup(Arguments given, String action) {
         if (given.has("--group") || given.has("--all-groups")) return;
         throw given.grammar().misused(
-                "Option " + Tool.label(action) + " takes one of these options: [group], [all-groups]");
+                "Option " + Tool.label(action) + " needs --group or --all-groups.");
     }
 
     private static int validate(PrintStream out, String regex) {

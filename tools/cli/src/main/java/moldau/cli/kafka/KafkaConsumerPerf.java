@@ -29,23 +29,26 @@ final class KafkaConsumerPerf {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-consumer-perf-test.sh --bootstrap-server host:port --topic TOPIC --num-records n")
-                .value("--topic", "topic", "what is read").value("--include", "regex", "topics that are read")
-                .value("--num-records", "count", "how many").value("--messages", "count", "the older way to say it")
-                .value("--group", "id", "of a group of its own if not given")
-                .flag("--from-latest", "only what comes from now on, where the group has no offset")
-                .value("--fetch-size", "bytes", "of a partition in a fetch; 1048576")
-                .value("--socket-buffer-size", "bytes", "of the connection; 2097152")
-                .value("--command-property", "key=value", "a setting of the consumer")
-                .value("--consumer.config", "file", "the older name of --command-config")
-                .flag("--print-metrics", "passed over").flag("--hide-header", "no line with the columns' names")
-                .flag("--show-detailed-stats", "a line every so often, instead of one at the end")
-                .value("--reporting-interval", "ms", "how often that is; 5000")
-                .value("--date-format", "pattern", "of times; yyyy-MM-dd HH:mm:ss:SSS")
-                .optional("--timeout", "ms", "ends when nothing came for this long; 10000");
+                .value("--topic", "topic", "the topic to read")
+                .value("--include", "regex", "read all topics that match this regular expression")
+                .value("--num-records", "count", "the number of records")
+                .value("--messages", "count", "an older name of --num-records")
+                .value("--group", "id", "the consumer group (default: a new group)")
+                .flag("--from-latest", "start at the latest offset if the group has no committed offset")
+                .value("--fetch-size", "bytes", "the bytes to fetch per partition and request (default: 1048576)")
+                .value("--socket-buffer-size", "bytes", "the size of the TCP receive buffer (default: 2097152)")
+                .value("--command-property", "key=value", "a consumer setting; can be repeated")
+                .connection("--consumer.config", "file", "an older name of --command-config")
+                .flag("--print-metrics", "accepted for compatibility, and ignored")
+                .flag("--hide-header", "do not print the header line")
+                .flag("--show-detailed-stats", "print statistics at each reporting interval instead of once at the end")
+                .value("--reporting-interval", "ms", "the time between reports (default: 5000)")
+                .value("--date-format", "pattern", "the format of times (default: yyyy-MM-dd HH:mm:ss:SSS)")
+                .optional("--timeout", "ms", "stop if no record arrives for this long (default: 10000)");
     }
 
     static int run(Terminal terminal, List<String> words) {
-        if (words.isEmpty()) throw grammar().misused("This tool is used to verify the consumer performance.");
+        if (words.isEmpty()) throw grammar().misused("no options were given");
         Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         check(terminal.out(), given);
@@ -81,7 +84,7 @@ final class KafkaConsumerPerf {
 
     private static void exactlyOne(Arguments given, String one, String other) {
         if (given.has(one) != given.has(other)) return;
-        throw given.grammar().misused("Exactly one of the following arguments is required: " + Tool.label(one) + ", "
+        throw given.grammar().misused("Give exactly one of " + Tool.label(one) + " and "
                 + Tool.label(other));
     }
 
@@ -99,7 +102,7 @@ final class KafkaConsumerPerf {
         own.forEach((key, value) -> {
             String said = settings.put(key, value);
             if (said == null || said.equals(value)) return;
-            terminal.err().println("WARN " + key + "=" + said + " is passed over: this tool uses " + value);
+            terminal.err().println("WARN " + key + "=" + said + " is ignored: this tool uses " + value);
         });
         settings.putIfAbsent("client.id", "perf-consumer-client");
         return settings;

@@ -48,19 +48,19 @@ final class KafkaDelegationTokens {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.readAny(terminal, Tool.grammar(
                 "kafka-delegation-tokens.sh --create|--renew|--expire|--describe")
-                .flag("--create", "a new token").flag("--renew", "let a token live longer")
-                .flag("--expire", "let a token end").flag("--describe", "tokens there are")
-                .value("--owner-principal", "User:name", "whose")
-                .value("--renewer-principal", "User:name", "who may renew it")
-                .value("--max-life-time-period", "ms", "how long it can be renewed; -1: as long as the cluster allows")
-                .value("--renew-time-period", "ms", "for how long; -1: as the cluster has it")
-                .value("--expiry-time-period", "ms", "in how long it ends; -1: now")
-                .value("--hmac", "text", "of the token"), words);
+                .flag("--create", "create a token").flag("--renew", "renew a token")
+                .flag("--expire", "expire a token").flag("--describe", "list tokens")
+                .value("--owner-principal", "User:name", "the owner of the token, such as User:alice")
+                .value("--renewer-principal", "User:name", "a principal that may renew the token")
+                .value("--max-life-time-period", "ms", "the token's maximum lifetime; -1 uses the cluster's maximum")
+                .value("--renew-time-period", "ms", "how long to extend the token; -1 uses the cluster's default")
+                .value("--expiry-time-period", "ms", "the time until the token expires; -1 expires it now")
+                .value("--hmac", "text", "the token's HMAC, in Base64"), words);
         if (given == null) return Exit.OK;
         Tool.needs(given, "--bootstrap-server", "--command-config");
         if (Stream.of(ACTIONS).filter(given::has).count() != 1) {
             throw given.grammar().misused(
-                    "Command must include exactly one action: --create, --renew, --expire or --describe");
+                    "Choose one action: --create, --renew, --expire or --describe.");
         }
         if (given.has("--create")) Tool.needs(given, "--max-life-time-period");
         if (given.has("--renew")) Tool.needs(given, "--hmac", "--renew-time-period");
@@ -161,7 +161,7 @@ final class KafkaDelegationTokens {
         try {
             return Base64.getDecoder().decode(hmac);
         } catch (IllegalArgumentException e) {
-            throw given.grammar().misused("--hmac is not in Base64");
+            throw given.grammar().misused("--hmac is not valid Base64");
         }
     }
 

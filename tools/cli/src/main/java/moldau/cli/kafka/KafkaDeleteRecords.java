@@ -32,7 +32,8 @@ final class KafkaDeleteRecords {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.read(terminal, Tool.grammar("kafka-delete-records.sh --offset-json-file file")
-                .value("--offset-json-file", "file", "REQUIRED: partitions and offsets"), words);
+                .value("--offset-json-file", "file",
+                        "REQUIRED: a JSON file with the partitions and the first offsets to keep"), words);
         if (given == null) return Exit.OK;
         if (!given.has("--offset-json-file")) {
             throw given.grammar().misused("Missing required argument \"[offset-json-file]\"");

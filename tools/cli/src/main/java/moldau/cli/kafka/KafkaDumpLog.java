@@ -36,24 +36,25 @@ final class KafkaDumpLog {
 
     static Grammar grammar() {
         return new Grammar("kafka-dump-log.sh --files file1,file2,...", Grammar.Voice.KAFKAS)
-                .value("--files", "file1, file2, ...", "REQUIRED: files of logs and indexes, by commas")
-                .flag("--print-data-log", "also the records of logs")
-                .flag("--deep-iteration", "unpack and walk the records")
-                .flag("--skip-record-metadata", "keys and values only")
-                .flag("--cluster-metadata-decoder", "the records are those of the metadata log")
-                .flag("--offsets-decoder", "the records are those of __consumer_offsets")
-                .flag("--transaction-log-decoder", "the records are those of __transaction_state")
-                .flag("--share-group-state-decoder", "the records are those of __share_group_state")
-                .flag("--remote-log-metadata-decoder", "the records are those of __remote_log_metadata")
-                .flag("--index-sanity-check", "only check indexes as a broker's start does")
-                .flag("--verify-index-only", "only compare indexes with their log")
-                .value("--max-message-size", "Integer", "an index finds its batch within this many bytes")
-                .value("--max-bytes", "Integer", "end after this many bytes of batches")
+                .value("--files", "file1, file2, ...",
+                        "REQUIRED: the log, index and snapshot files, separated by commas")
+                .flag("--print-data-log", "also print the keys and values of the records")
+                .flag("--deep-iteration", "print each record instead of only each batch")
+                .flag("--skip-record-metadata", "print only the keys and values of the records")
+                .flag("--cluster-metadata-decoder", "decode records of the cluster metadata log")
+                .flag("--offsets-decoder", "decode records of __consumer_offsets")
+                .flag("--transaction-log-decoder", "decode records of __transaction_state")
+                .flag("--share-group-state-decoder", "decode records of __share_group_state")
+                .flag("--remote-log-metadata-decoder", "decode records of __remote_log_metadata")
+                .flag("--index-sanity-check", "only run the index checks that a broker runs at startup")
+                .flag("--verify-index-only", "only verify indexes against their log")
+                .value("--max-message-size", "Integer", "the size of the largest batch, for verifying indexes")
+                .value("--max-bytes", "Integer", "stop after this many bytes of batches")
                 .optional("--key-decoder-class", "String",
-                        "keys are of a class of org.apache.kafka.tools.api: StringDecoder, IntegerDecoder,"
-                                + " LongDecoder, DefaultDecoder")
-                .optional("--value-decoder-class", "String", "values are of such a class")
-                .flag("-h,--help", "this");
+                        "the decoder for keys, from org.apache.kafka.tools.api: StringDecoder, IntegerDecoder,"
+                                + " LongDecoder or DefaultDecoder")
+                .optional("--value-decoder-class", "String", "the decoder for values, one of the same classes")
+                .withHelp();
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -109,7 +110,7 @@ final class KafkaDumpLog {
         try {
             return Long.parseLong(name.substring(0, end));
         } catch (NumberFormatException e) {
-            throw Failure.usage(name + " is not named after an offset, as files of logs are");
+            throw Failure.usage(name + " is not a log file, because its name is not an offset");
         }
     }
 }

@@ -47,7 +47,7 @@ final class KafkaFeatures {
             return FeatureTables.dependencies(terminal.out(), given.all("--feature"));
         }
         if (!where.has("--bootstrap-server") && !where.has("--bootstrap-controller")) {
-            throw where.grammar().misused("You must specify either --bootstrap-controller or --bootstrap-server.");
+            throw where.grammar().misused("Give --bootstrap-server or --bootstrap-controller.");
         }
         try (ClusterClients cluster = Tool.openEither(terminal, where)) {
             return switch (verb) {
@@ -62,34 +62,41 @@ final class KafkaFeatures {
 
     private static Grammar brief(String usage) {
         return new Grammar("kafka-features " + usage, Grammar.Voice.ARGPARSE_BRIEF)
-                .flag("-h,--help", "show this help message and exit");
+                .withHelp();
     }
 
     private static Grammar where() {
         return brief("[-h] [--command-config COMMAND_CONFIG] [--bootstrap-server BOOTSTRAP_SERVER |"
                 + " --bootstrap-controller BOOTSTRAP_CONTROLLER] {" + String.join(",", VERBS) + "} ...")
-                .value("--bootstrap-server", "BOOTSTRAP_SERVER", "brokers, as host:port,...")
-                .value("--bootstrap-controller", "BOOTSTRAP_CONTROLLER", "controllers, instead of brokers")
-                .value("--command-config", "COMMAND_CONFIG", "settings of the connection");
+                .connection("--bootstrap-server", "BOOTSTRAP_SERVER", "the brokers to connect to, as host:port,...")
+                .connection("--bootstrap-controller", "BOOTSTRAP_CONTROLLER",
+                        "connect to these controllers instead of brokers")
+                .connection("--command-config", "COMMAND_CONFIG",
+                        "a properties file with client settings, such as TLS and SASL");
     }
 
     private static Grammar grammar(String verb) {
         Grammar grammar = brief(verb + " ...");
         return switch (verb) {
-            case "describe" -> grammar.value("--node-id", "NODE_ID", "passed over");
-            case "version-mapping" -> grammar.value("--release-version", "RELEASE_VERSION", "a release");
-            case "feature-dependencies" -> grammar.value("--feature", "FEATURE", "name=level; may be repeated");
-            case "disable" -> change(grammar.value("--feature", "FEATURE", "may be repeated"), verb);
-            default -> change(grammar.value("--feature", "FEATURE", "name=level; may be repeated")
-                    .value("--release-version", "RELEASE_VERSION", "all features as a cluster of this release has them")
-                    .value("--metadata", "METADATA", "metadata.version as of this release; the older way to say it"),
+            case "describe" -> grammar.value("--node-id", "NODE_ID", "accepted for compatibility, and ignored");
+            case "version-mapping" -> grammar.value("--release-version", "RELEASE_VERSION",
+                    "the Kafka release, such as 4.0");
+            case "feature-dependencies" -> grammar.value("--feature", "FEATURE",
+                    "a feature as name=level; can be repeated");
+            case "disable" -> change(grammar.value("--feature", "FEATURE", "the name to act on; can be repeated"),
+                    verb);
+            default -> change(grammar.value("--feature", "FEATURE", "a feature as name=level; can be repeated")
+                    .value("--release-version", "RELEASE_VERSION",
+                            "set all features to their levels in this Kafka release")
+                    .value("--metadata", "METADATA",
+                            "set metadata.version to this release; deprecated, use --release-version"),
                     verb);
         };
     }
 
     private static Grammar change(Grammar grammar, String verb) {
-        grammar.flag("--dry-run", "only check");
-        return verb.equals("upgrade") ? grammar : grammar.flag("--unsafe", "even if metadata is lost");
+        grammar.flag("--dry-run", "validate the change without applying it");
+        return verb.equals("upgrade") ? grammar : grammar.flag("--unsafe", "downgrade even if metadata is lost");
     }
 
     private static byte downgrade(Arguments given) {
@@ -169,7 +176,7 @@ final class KafkaFeatures {
             for (String each : given.all("--feature")) wanted.put(each, (short) 0);
         } else if (given.has("--release-version")) {
             if (given.has("--metadata") || given.has("--feature")) {
-                throw Failure.usage("Can not specify `release-version` with other feature flags.");
+                throw Failure.usage("--release-version cannot be used with --feature or --metadata.");
             }
             wanted.putAll(FeatureTables.levels(FormatLevels.version(given.get("--release-version", ""), true)));
             // An upgrade leaves alone what the release does not have.
@@ -184,7 +191,7 @@ final class KafkaFeatures {
                 throw Failure.usage("Feature " + name + " was specified more than once.");
             });
         }
-        if (wanted.isEmpty()) throw Failure.usage("You must specify at least one feature to " + verb);
+        if (wanted.isEmpty()) throw Failure.usage("Name at least one feature to " + verb);
         return wanted;
     }
 }

@@ -27,10 +27,13 @@ final class KafkaGetOffsets {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = read(terminal, Tool.grammar("kafka-get-offsets.sh [--topic topic] [--time latest]")
-                .value("--topic", "regex", "which topics").value("--partitions", "0,1-3", "which partitions")
-                .value("--topic-partitions", "topic:0-3,...", "which partitions of which topics")
-                .value("--time", "time", "ms, or latest (-1), earliest (-2), max-timestamp (-3)")
-                .flag("--exclude-internal-topics", "without internal topics"), words);
+                .value("--topic", "regex", "the topics, as a regular expression (default: all)")
+                .value("--partitions", "0,1-3", "the partitions, separated by commas (default: all)")
+                .value("--topic-partitions", "topic:0-3,...",
+                        "patterns of topics with their partitions, such as orders:0-3,clicks:1")
+                .value("--time", "time",
+                        "a timestamp in milliseconds, or latest (-1), earliest (-2) or max-timestamp (-3)")
+                .flag("--exclude-internal-topics", "leave out internal topics"), words);
         if (given == null) return Exit.OK;
         Tool.needs(given, "--bootstrap-server");
         if (given.has("--topic-partitions") && (given.has("--topic") || given.has("--partitions"))) {

@@ -20,11 +20,12 @@ final class KafkaGroups {
     private KafkaGroups() {}
 
     private static Grammar grammar() {
-        return Tool.grammar("kafka-groups.sh --list").flag("--list", "groups, their types and protocols")
-                .value("--group-type", "type", "only these: " + String.join(", ", TYPES))
-                .value("--protocol", "protocol", "only those whose members speak it")
-                .flag("--consumer", "only groups of consumers, of either protocol, and those without members")
-                .flag("--share", "only share groups").flag("--streams", "only streams groups");
+        return Tool.grammar("kafka-groups.sh --list").flag("--list", "list the groups with their types and protocols")
+                .value("--group-type", "type", "list only groups of this type: " + String.join(", ", TYPES))
+                .value("--protocol", "protocol", "list only groups with this protocol")
+                .flag("--consumer",
+                        "list only consumer groups, both classic and consumer, including simple ones without members")
+                .flag("--share", "list only share groups").flag("--streams", "list only streams groups");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -33,7 +34,7 @@ final class KafkaGroups {
         if (!given.has("--bootstrap-server")) {
             throw given.grammar().misused("Missing required option(s) [bootstrap-server]");
         }
-        if (!given.has("--list")) throw given.grammar().misused("Command must include exactly one action: --list.");
+        if (!given.has("--list")) throw given.grammar().misused("Give the action --list.");
         String type = given.get("--group-type", "").toLowerCase(Locale.ROOT);
         if (given.has("--group-type") && !TYPES.contains(type)) {
             throw Failure.of(Exit.FAILED, "", "--group-type must be a valid group type.");

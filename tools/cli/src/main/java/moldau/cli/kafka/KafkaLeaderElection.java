@@ -26,10 +26,12 @@ final class KafkaLeaderElection {
         Arguments given = Tool.readAny(terminal,
                 Tool.grammar("kafka-leader-election.sh --election-type PREFERRED|UNCLEAN")
                 .value("--election-type", "type", "PREFERRED or UNCLEAN")
-                .value("--topic", "topic", "of one partition").value("--partition", "number", "of that topic")
-                .flag("--all-topic-partitions", "of every partition")
-                .value("--path-to-json-file", "file", "{\"partitions\":[{\"topic\":\"a\",\"partition\":1}]}")
-                .value("--admin.config", "file", "the old name of --command-config"), words);
+                .value("--topic", "topic", "with --partition, the topic of the partition")
+                .value("--partition", "number", "with --topic, the partition that needs an election")
+                .flag("--all-topic-partitions", "hold an election for all partitions")
+                .value("--path-to-json-file", "file",
+                        "a file that lists the partitions: {\"partitions\":[{\"topic\":\"a\",\"partition\":1}]}")
+                .value("--admin.config", "file", "an older name of --command-config"), words);
         if (given == null) return Exit.OK;
         check(given);
         boolean unclean = switch (given.get("--election-type", "").toUpperCase(java.util.Locale.ROOT)) {
@@ -53,11 +55,10 @@ final class KafkaLeaderElection {
         }
         if (!missing.isEmpty()) throw Failure.usage("Missing required option(s): " + String.join(", ", missing));
         if (SCOPES.stream().filter(given::has).count() != 1) {
-            throw Failure.usage("One and only one of the following options is required: topic, all-topic-partitions,"
-                    + " path-to-json-file");
+            throw Failure.usage("Give exactly one of --topic, --all-topic-partitions and --path-to-json-file.");
         }
         if (given.has("--topic") && !given.has("--partition")) {
-            throw Failure.usage("Missing required option(s): partition");
+            throw Failure.usage("--topic needs --partition.");
         }
     }
 

@@ -23,11 +23,11 @@ final class KafkaLogDirs {
 
     static int run(Terminal terminal, List<String> words) {
         var grammar = Tool.grammar("kafka-log-dirs.sh --describe [--broker-list 0,1] [--topic-list a,b]")
-                .flag("--describe", "REQUIRED: tells what is in the directories")
-                .value("--broker-list", "0,1,...", "of these brokers; of all if it is not given")
-                .value("--topic-list", "a,b,...", "of these topics; of all if it is not given");
+                .flag("--describe", "REQUIRED: describe the log directories")
+                .value("--broker-list", "0,1,...", "the broker ids, separated by commas (default: all)")
+                .value("--topic-list", "a,b,...", "the topics, separated by commas (default: all)");
         if (words.isEmpty()) {
-            throw grammar.misused("This tool helps to query log directory usage on the specified brokers.");
+            throw grammar.misused("no options were given");
         }
         Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;

@@ -52,9 +52,11 @@ final class KafkaMetadataQuorum {
     private static Grammar where() {
         return Argparse.grammar("kafka-metadata-quorum [-h] [--command-config COMMAND_CONFIG] " + EITHER
                 + "{" + String.join(",", VERBS) + "} ...")
-                .value("--bootstrap-server", "BOOTSTRAP_SERVER", "brokers, as host:port,...")
-                .value("--bootstrap-controller", "BOOTSTRAP_CONTROLLER", "controllers, instead of brokers")
-                .value("--command-config", "COMMAND_CONFIG", "settings of the connection, or of the node to add");
+                .connection("--bootstrap-server", "BOOTSTRAP_SERVER", "the brokers to connect to, as host:port,...")
+                .connection("--bootstrap-controller", "BOOTSTRAP_CONTROLLER",
+                        "connect to these controllers instead of brokers")
+                .connection("--command-config", "COMMAND_CONFIG", "a properties file with client settings; for"
+                        + " add-controller, the new controller's configuration file");
     }
 
     private static Arguments read(Terminal terminal, String verb, List<String> words) {
@@ -62,16 +64,17 @@ final class KafkaMetadataQuorum {
         return switch (verb) {
             case "describe" -> Argparse.read(terminal.out(),
                     Argparse.grammar(usage + "[--status] [--replication] [--human-readable]")
-                            .flag("--status", "in sum").flag("--replication", "each node")
-                            .flag("--human-readable", "times as people say them"), words);
+                            .flag("--status", "show a summary of the quorum")
+                            .flag("--replication", "show the replication state of each node")
+                            .flag("--human-readable", "show times as durations, such as 5 ms ago"), words);
             case "add-controller" -> Argparse.read(terminal.out(), Argparse.grammar(usage + "[--dry-run]")
-                    .flag("--dry-run", "only say what would be done"), words);
+                    .flag("--dry-run", "show what would be done, and change nothing"), words);
             default -> Argparse.read(terminal.out(), Argparse.grammar(usage + "--controller-id CONTROLLER_ID"
                     + " --controller-directory-id CONTROLLER_DIRECTORY_ID [--dry-run] [--unregister]")
-                    .value("-i,--controller-id", "CONTROLLER_ID", "which voter to remove")
-                    .value("-d,--controller-directory-id", "CONTROLLER_DIRECTORY_ID", "its directory")
-                    .flag("--dry-run", "only say what would be done")
-                    .flag("--unregister", "forget the controller, too"), words,
+                    .value("-i,--controller-id", "CONTROLLER_ID", "the node id of the voter to remove")
+                    .value("-d,--controller-directory-id", "CONTROLLER_DIRECTORY_ID", "the directory id of that voter")
+                    .flag("--dry-run", "show what would be done, and change nothing")
+                    .flag("--unregister", "also unregister the controller"), words,
                     "--controller-directory-id", "--controller-id");
         };
     }
@@ -79,10 +82,10 @@ final class KafkaMetadataQuorum {
     private static void describe(PrintStream out, Arguments given, ClusterClients cluster) {
         boolean status = given.has("--status");
         if (status && given.has("--replication")) {
-            throw Failure.usage("Only one of --status or --replication should be specified with describe sub-command");
+            throw Failure.usage("--status and --replication cannot be used together.");
         }
         if (!status && !given.has("--replication")) {
-            throw Failure.usage("One of --status or --replication must be specified with describe sub-command");
+            throw Failure.usage("describe needs --status or --replication.");
         }
         Quorum.Status quorum = cluster.admin().quorum().describe();
         if (status) status(out, cluster, quorum);
@@ -157,8 +160,7 @@ final class KafkaMetadataQuorum {
     /// The node that the settings in `--command-config` are of.
     private static void add(PrintStream out, String file, Arguments given, ClusterClients cluster) {
         if (file == null) {
-            throw Failure.usage("You must supply the configuration file of the controller you are adding when"
-                    + " using add-controller.");
+            throw Failure.usage("add-controller needs --command-config with the new controller's configuration file.");
         }
         var voter = NewVoter.of(SettingsFile.read(file));
         var listeners = new ArrayList<AddRaftVoterRequest.Listener>(voter.listeners());

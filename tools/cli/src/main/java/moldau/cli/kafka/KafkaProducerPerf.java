@@ -51,22 +51,26 @@ final class KafkaProducerPerf {
     private static Grammar grammar() {
         return new Grammar("kafka-producer-perf-test --topic TOPIC --num-records NUM-RECORDS"
                 + " --throughput THROUGHPUT (--record-size RECORD-SIZE | --payload-file FILE | --payload-monotonic)")
-                .value("--bootstrap-server", "host:port,...", "where the cluster is")
-                .value("--topic", "TOPIC", "where records go")
-                .value("--num-records", "NUM-RECORDS", "how many")
-                .value("--throughput", "THROUGHPUT", "records a second; -1 for as many as there can be")
-                .value("--record-size", "RECORD-SIZE", "bytes of each record, of random letters")
-                .value("--payload-file", "PAYLOAD-FILE", "records are picked from this file")
-                .value("--payload-delimiter", "PAYLOAD-DELIMITER", "what parts them there; a line's end if not given")
-                .flag("--payload-monotonic", "records count up")
-                .value("--producer-props,--command-property", "key=value ...", "settings of the producer")
-                .value("--producer.config,--command-config", "CONFIG-FILE", "a file of such settings")
-                .flag("--print-metrics", "passed over")
-                .value("--transactional-id", "TRANSACTIONAL-ID", "writes in transactions, under this id")
-                .value("--transaction-duration-ms", "TRANSACTION-DURATION", "how long each is; 3000 if not given")
-                .value("--warmup-records", "WARMUP-RECORDS", "the first so many are told apart")
-                .value("--reporting-interval", "INTERVAL-MS", "a line every so often; 5000")
-                .flag("-h,--help", "this");
+                .connection("--bootstrap-server", "host:port,...", "the brokers to connect to")
+                .value("--topic", "TOPIC", "the topic to write to")
+                .value("--num-records", "NUM-RECORDS", "the number of records")
+                .value("--throughput", "THROUGHPUT", "the records per second, or -1 for no limit")
+                .value("--record-size", "RECORD-SIZE",
+                        "the size in bytes of each record, which is filled with random letters")
+                .value("--payload-file", "PAYLOAD-FILE", "pick records at random from this file")
+                .value("--payload-delimiter", "PAYLOAD-DELIMITER",
+                        "the text that separates records in --payload-file (default: a line break)")
+                .flag("--payload-monotonic", "use an increasing number as each record's value")
+                .value("--producer-props,--command-property", "key=value ...", "producer settings")
+                .value("--producer.config,--command-config", "CONFIG-FILE", "a properties file with producer settings")
+                .flag("--print-metrics", "accepted for compatibility, and ignored")
+                .value("--transactional-id", "TRANSACTIONAL-ID", "write in transactions, with this transactional id")
+                .value("--transaction-duration-ms", "TRANSACTION-DURATION",
+                        "the length of each transaction (default: 3000)")
+                .value("--warmup-records", "WARMUP-RECORDS",
+                        "the number of first records to leave out of the steady-state results")
+                .value("--reporting-interval", "INTERVAL-MS", "the time between reports (default: 5000)")
+                .withHelp();
     }
 
     static int run(Terminal terminal, List<String> words) {

@@ -37,7 +37,7 @@ final class KafkaReassignPartitions {
 
     static int run(Terminal terminal, List<String> words) {
         Grammar grammar = grammar();
-        if (words.isEmpty()) throw grammar.misused("This tool helps to move topic partitions between replicas.");
+        if (words.isEmpty()) throw grammar.misused("no options were given");
         Arguments given = Tool.readAny(terminal, grammar, words);
         if (given == null) return Exit.OK;
         String action = check(given);
@@ -60,35 +60,40 @@ final class KafkaReassignPartitions {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-reassign-partitions.sh " + String.join("|", ACTIONS))
-                .flag("--generate", "proposes where partitions go; moves nothing")
-                .flag("--execute", "begins what a file says")
-                .flag("--verify", "tells how far it is, and removes throttles when it is done")
-                .flag("--cancel", "calls it off").flag("--list", "lists what is under way")
-                .value("--reassignment-json-file", "file", "partitions and their brokers, as --generate prints them")
-                .value("--topics-to-move-json-file", "file", "{\"topics\":[{\"topic\":\"a\"}],\"version\":1}")
-                .value("--broker-list", "0,1,...", "brokers --generate may use")
-                .flag("--disable-rack-aware", "--generate does not look at racks")
-                .value("--throttle", "bytes", "a second, between brokers")
-                .value("--replica-alter-log-dirs-throttle", "bytes", "a second, between directories")
-                .value("--timeout", "ms", "for moves between directories to begin")
-                .flag("--additional", "besides what is under way")
-                .flag("--preserve-throttles", "leaves throttles as they are")
-                .flag("--disallow-replication-factor-change", "refuses another number of replicas")
-                .value("--bootstrap-controller", "host:port,...", "controllers, instead of brokers");
+                .flag("--generate", "propose a reassignment without starting it")
+                .flag("--execute", "start the reassignment in --reassignment-json-file")
+                .flag("--verify", "show the progress of a reassignment, and remove its throttles when it is complete")
+                .flag("--cancel", "cancel a reassignment").flag("--list", "list the reassignments in progress")
+                .value("--reassignment-json-file", "file",
+                        "a file with the partitions and their replicas, as --generate prints them")
+                .value("--topics-to-move-json-file", "file",
+                        "for --generate, a file that lists the topics: {\"topics\":[{\"topic\":\"a\"}],\"version\":1}")
+                .value("--broker-list", "0,1,...", "for --generate, the ids of the brokers to use")
+                .flag("--disable-rack-aware", "for --generate, ignore racks")
+                .value("--throttle", "bytes", "limit replication between brokers, in bytes per second")
+                .value("--replica-alter-log-dirs-throttle", "bytes",
+                        "limit moves between log directories, in bytes per second")
+                .value("--timeout", "ms", "how long to wait for moves between log directories to start")
+                .flag("--additional", "start this reassignment even if others are in progress")
+                .flag("--preserve-throttles", "do not change or remove throttles")
+                .flag("--disallow-replication-factor-change",
+                        "reject a reassignment that changes the replication factor")
+                .connection("--bootstrap-controller", "host:port,...",
+                        "connect to these controllers instead of brokers");
     }
 
     private static String check(Arguments given) {
         List<String> asked = ACTIONS.stream().filter(given::has).toList();
         if (asked.size() != 1) {
-            throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS));
+            throw given.grammar().misused("Choose one action: " + String.join(", ", ACTIONS));
         }
         boolean server = given.has("--bootstrap-server");
         boolean controller = given.has("--bootstrap-controller");
         if (server && controller) {
-            throw given.grammar().misused("Please don't specify both --bootstrap-server and --bootstrap-controller");
+            throw given.grammar().misused("--bootstrap-server and --bootstrap-controller cannot be used together.");
         }
         if (!server && !controller) {
-            throw given.grammar().misused("Please specify either --bootstrap-server or --bootstrap-controller");
+            throw given.grammar().misused("Give --bootstrap-server or --bootstrap-controller.");
         }
         String action = asked.getFirst();
         Tool.needs(given, NEEDED.get(action).toArray(String[]::new));

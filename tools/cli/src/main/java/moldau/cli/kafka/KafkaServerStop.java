@@ -18,9 +18,9 @@ final class KafkaServerStop {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = new Grammar("kafka-server-stop.sh [--process-role=ROLE | --node-id=N]")
-                .choice("--process-role", "broker|controller", "nodes with this role")
-                .value("--node-id", "N", "the node of this number")
-                .flag("-h,--help", "this")
+                .choice("--process-role", "broker|controller", "stop only nodes with this role")
+                .value("--node-id", "N", "stop only the node with this id")
+                .withHelp()
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());

@@ -44,24 +44,28 @@ final class KafkaShareGroups {
     private static Grammar grammar() {
         return OffsetReset.options(
                 Tool.grammar("kafka-share-groups.sh --list|--describe|--reset-offsets|--delete|--delete-offsets")
-                        .flag("--list", "names").flag("--describe", "start offsets and lag")
-                        .flag("--delete", "delete groups").flag("--reset-offsets", "set start offsets")
-                        .flag("--delete-offsets", "forget topics")
-                        .value("--group", "group", "may be repeated").flag("--all-groups", "every share group")
-                        .value("--topic", "topic[:0,1]", "may be repeated").flag("--all-topics",
-                                "every topic of the group")
-                        .flag("--members", "describe members").flag("--offsets", "describe offsets, the default")
-                        .optional("--state", "state", "describe the state; list with it, or only those")
-                        .flag("--verbose", "more"))
-                .value("--timeout", "ms", "how long an answer may take");
+                        .flag("--list", "list the names")
+                        .flag("--describe", "show the start offsets and lag of share groups")
+                        .flag("--delete", "delete groups")
+                        .flag("--reset-offsets", "reset the start offsets of share groups that have no active members")
+                        .flag("--delete-offsets", "delete a group's offsets for the given topics")
+                        .value("--group", "group", "the name to act on; can be repeated")
+                        .flag("--all-groups", "act on all share groups")
+                        .value("--topic", "topic[:0,1]", "the name to act on; can be repeated").flag("--all-topics",
+                                "act on all topics of the group")
+                        .flag("--members", "with --describe, show the members")
+                        .flag("--offsets", "with --describe, show the offsets (default)")
+                        .optional("--state", "state", "with --describe, show the state; with --list, show the states"
+                                + " or list only groups in these states")
+                        .flag("--verbose", "show more columns"))
+                .value("--timeout", "ms", "how long to wait for a response");
     }
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (ACTIONS.stream().filter(given::has).count() != 1) {
-            throw given.grammar().misused("Command must include exactly one action: " + String.join(", ", ACTIONS)
-                    + ".");
+            throw given.grammar().misused("Choose one action: " + String.join(", ", ACTIONS) + ".");
         }
         KafkaConsumerGroups.checkActions(terminal, given);
         try (ClusterClients cluster = Tool.open(terminal, given)) {

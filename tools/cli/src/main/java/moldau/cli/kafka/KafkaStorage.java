@@ -60,14 +60,15 @@ final class KafkaStorage {
 
     private static int mapping(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar(MAPPING_USAGE)
-                .value("-r,--release-version", "RELEASE_VERSION", "a release; the newest by default");
+                .value("-r,--release-version", "RELEASE_VERSION",
+                        "the Kafka release, such as 4.0 (default: the latest)");
         Arguments given = Argparse.read(out, grammar, words);
         return given == null ? Exit.OK : FeatureTables.mapping(out, given.get("--release-version", null));
     }
 
     private static int dependencies(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar("kafka-storage feature-dependencies [-h] --feature FEATURE")
-                .value("-f,--feature", "FEATURE", "name=level; may be repeated");
+                .value("-f,--feature", "FEATURE", "a feature as name=level; can be repeated");
         Arguments given = Argparse.read(out, grammar, words, "--feature");
         return given == null ? Exit.OK : FeatureTables.dependencies(out, given.all("--feature"));
     }
@@ -86,7 +87,7 @@ final class KafkaStorage {
 
     private static int info(PrintStream out, List<String> words) {
         Grammar grammar = Argparse.grammar("kafka-storage info [-h] --config CONFIG")
-                .value("-c,--config", "CONFIG", "server.properties of the node");
+                .value("-c,--config", "CONFIG", "the node's configuration file (server.properties)");
         Arguments given = Argparse.read(out, grammar, words, "--config");
         if (given == null) return Exit.OK;
         NodeSettings settings = SettingsFile.ofNode(given.get("--config", ""));

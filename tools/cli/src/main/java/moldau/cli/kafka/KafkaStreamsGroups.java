@@ -47,18 +47,24 @@ final class KafkaStreamsGroups {
     private static Grammar grammar() {
         return OffsetReset.options(
                 Tool.grammar("kafka-streams-groups.sh --list|--describe|--reset-offsets|--delete|--delete-offsets")
-                        .flag("--list", "names").flag("--describe", "lag").flag("--delete", "delete groups")
-                        .flag("--reset-offsets", "set offsets").flag("--delete-offsets", "forget offsets of topics")
-                        .value("--group", "group", "may be repeated").flag("--all-groups", "every streams group")
-                        .value("--input-topic", "topic[:0,1]", "may be repeated")
-                        .flag("--all-input-topics", "every source topic of the topology")
-                        .value(SOME_INTERNAL, "topic", "with --reset-offsets --execute; may be repeated")
-                        .flag(ALL_INTERNAL, "with --delete, or --reset-offsets --execute")
-                        .flag("--members", "describe members").flag("--offsets", "describe offsets, the default")
-                        .flag("--topology", "describe the topology, where a plug-in of the broker keeps that")
-                        .optional("--state", "state", "describe the state; list with it, or only those")
-                        .flag("--verbose", "more"))
-                .value("--timeout", "ms", "how long an answer may take");
+                        .flag("--list", "list the names").flag("--describe",
+                                "show the offsets and lag of streams groups").flag("--delete", "delete groups")
+                        .flag("--reset-offsets", "reset the offsets of groups that have no active members")
+                        .flag("--delete-offsets", "delete a group's offsets for the given topics")
+                        .value("--group", "group", "the name to act on; can be repeated")
+                        .flag("--all-groups", "act on all streams groups")
+                        .value("--input-topic", "topic[:0,1]", "the name to act on; can be repeated")
+                        .flag("--all-input-topics", "act on all source topics of the topology")
+                        .value(SOME_INTERNAL, "topic",
+                                "with --reset-offsets --execute, delete this internal topic; can be repeated")
+                        .flag(ALL_INTERNAL, "with --delete or --reset-offsets --execute, delete all internal topics")
+                        .flag("--members", "with --describe, show the members")
+                        .flag("--offsets", "with --describe, show the offsets (default)")
+                        .flag("--topology", "with --describe, show the topology, if a broker plug-in stores it")
+                        .optional("--state", "state", "with --describe, show the state; with --list, show the states"
+                                + " or list only groups in these states")
+                        .flag("--verbose", "show more columns"))
+                .value("--timeout", "ms", "how long to wait for a response");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -76,21 +82,21 @@ final class KafkaStreamsGroups {
     /// Which options go together.
     private static void check(Terminal terminal, Arguments given) {
         if (ACTIONS.stream().filter(given::has).count() != 1) {
-            throw given.grammar().misused("Command must include exactly one action: --list, --describe, --delete,"
-                    + " --reset-offsets, or --delete-offsets.");
+            throw given.grammar().misused(
+                    "Choose one action: --list, --describe, --delete, --reset-offsets or --delete-offsets.");
         }
         if (given.has("--describe")) KafkaConsumerGroups.checkDescribe(given);
         if (given.has("--delete")) KafkaConsumerGroups.needsGroup(given, "--delete");
         if (given.has("--reset-offsets")) OffsetReset.check(terminal, given, OffsetReset.Kind.STREAMS);
         boolean namesInputs = given.has("--input-topic") || given.has("--all-input-topics");
         if (given.has("--delete-offsets") && (given.all("--group").size() != 1 || !namesInputs)) {
-            throw given.grammar().misused("Option [delete-offsets] takes the [group] and one of these options:"
-                    + " [input-topic], [all-input-topics]");
+            throw given.grammar().misused(
+                    "--delete-offsets needs --group, and either --input-topic or --all-input-topics.");
         }
         boolean resets = given.has("--reset-offsets") && given.has("--execute");
         if (given.has(SOME_INTERNAL) && !resets || given.has(ALL_INTERNAL) && !resets && !given.has("--delete")) {
-            throw given.grammar().misused("Internal topics are deleted with [reset-offsets] and [execute], or all of"
-                    + " them with [delete]");
+            throw given.grammar().misused(
+                    "To delete internal topics, use --reset-offsets with --execute, or --delete for all of them.");
         }
         Tool.conflicts(given, "--group", "--all-groups", "--list");
         Tool.conflicts(given, "--input-topic", "--all-input-topics", "--list", "--describe", "--delete");
@@ -198,7 +204,7 @@ final class KafkaStreamsGroups {
             doomed.put(each, topics);
         }
         if (!strange.isEmpty()) {
-            throw new IllegalArgumentException(strange.first() + " is no internal topic of "
+            throw new IllegalArgumentException(strange.first() + " is not an internal topic of "
                     + String.join(", ", names));
         }
         var done = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS).run(terminal, names);

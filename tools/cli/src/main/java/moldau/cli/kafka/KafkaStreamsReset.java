@@ -48,20 +48,23 @@ final class KafkaStreamsReset {
     private static Grammar grammar() {
         return new Grammar("kafka-streams-application-reset.sh --application-id ID [--input-topics a,b] [--dry-run]",
                 Grammar.Voice.KAFKAS)
-                .value("--application-id", "id", "REQUIRED; no instance may run, and each deletes its state directory")
-                .value("--bootstrap-server", "host:port,...", "where the cluster is; localhost:9092")
-                .value("--command-config", "file", "settings of the connection")
-                .value("--config-file", "file", "the former name of --command-config")
-                .value("--input-topics", "a,b", "to be read again; from the first record unless said otherwise")
-                .value("--intermediate-topics", "a,b", "to be read from their ends")
-                .value("--internal-topics", "a,b", "to be deleted; all of the application unless this is given")
-                .flag("--to-earliest", "the first record").flag("--to-latest", "the end")
-                .value("--to-offset", "offset", "that offset").value("--shift-by", "count", "so many on, or back")
-                .value("--to-datetime", "time", "2026-11-01T00:00:00.000")
-                .value("--by-duration", "duration", "P1DT2H before now")
-                .value("--from-file", "file", "topic,partition,offset lines")
-                .flag("--force", "take members out of the group first").flag("--dry-run", "only show")
-                .flag("--help", "this");
+                .value("--application-id", "id", "REQUIRED: the application.id of the application")
+                .connection("--bootstrap-server", "host:port,...",
+                        "the brokers to connect to (default: localhost:9092)")
+                .connection("--command-config", "file", "a properties file with client settings, such as TLS and SASL")
+                .connection("--config-file", "file", "an older name of --command-config")
+                .value("--input-topics", "a,b", "the input topics to reset (default position: the earliest offset)")
+                .value("--intermediate-topics", "a,b", "the intermediate topics, which are skipped to their end")
+                .value("--internal-topics", "a,b", "the internal topics to delete (default: all of the application's)")
+                .flag("--to-earliest", "reset to the earliest offset").flag("--to-latest", "reset to the latest offset")
+                .value("--to-offset", "offset", "reset to this offset")
+                .value("--shift-by", "count", "move the offsets by this number, which can be negative")
+                .value("--to-datetime", "time", "reset to this time, such as 2026-11-01T00:00:00.000")
+                .value("--by-duration", "duration", "reset to this long before now, such as P1DT2H")
+                .value("--from-file", "file", "reset to the offsets in a CSV file of topic,partition,offset")
+                .flag("--force", "first remove the remaining members from the group")
+                .flag("--dry-run", "show what would be done, and change nothing")
+                .flag("--help", "show this help");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -112,7 +115,8 @@ final class KafkaStreamsReset {
         if (!given.has("--internal-topics")) return internal;
         for (String each : listed("--internal-topics")) {
             if (internal.contains(each)) continue;
-            throw new IllegalArgumentException(each + " is no internal topic of " + id + "; those are " + internal);
+            throw new IllegalArgumentException(each + " is not an internal topic of " + id
+                    + "; its internal topics are " + internal);
         }
         return new TreeSet<>(listed("--internal-topics"));
     }
@@ -127,8 +131,8 @@ final class KafkaStreamsReset {
         }
         if (members.isEmpty()) return;
         if (!given.has("--force")) {
-            throw new IllegalArgumentException("Consumer group '" + id + "' is still active and has following members: "
-                    + members + ". Stop all instances, or take out those that are gone with --force.");
+            throw new IllegalArgumentException("Consumer group '" + id + "' is still active and has these members: "
+                    + members + ". Stop all instances, or use --force to remove members that have already stopped.");
         }
         out.println("Force deleting all active members in the group: " + id);
         if (!isDry) admin.groups().remove(id, members);

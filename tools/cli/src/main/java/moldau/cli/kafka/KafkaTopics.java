@@ -37,21 +37,27 @@ final class KafkaTopics {
 
     private static Grammar grammar() {
         return Tool.grammar("kafka-topics.sh --create|--list|--describe|--alter|--delete")
-                .flag("--create", "make a topic").flag("--list", "names").flag("--describe", "details")
-                .flag("--alter", "more partitions").flag("--delete", "delete topics")
-                .value("--topic", "topic", "name, or a regular expression except for --create")
-                .value("--topic-id", "topic-id", "describe by id")
-                .value("--partitions", "count", "how many partitions")
-                .value("--replication-factor", "count", "how many replicas")
-                .value("--replica-assignment", "1:2,2:3", "brokers of each partition")
-                .value("--config", "name=value", "a setting of a new topic")
-                .value("--delete-config", "name", "no longer supported: kafka-configs.sh does that")
-                .value("--partition-size-limit-per-response", "count", "passed over")
-                .flag("--if-exists", "a missing topic is fine").flag("--if-not-exists", "an existing topic is fine")
-                .flag("--exclude-internal", "without internal topics")
-                .flag("--under-replicated-partitions", "only those").flag("--unavailable-partitions", "only those")
-                .flag("--under-min-isr-partitions", "only those").flag("--at-min-isr-partitions", "only those")
-                .flag("--topics-with-overrides", "only those with settings of their own");
+                .flag("--create", "create a topic").flag("--list", "list the names")
+                .flag("--describe", "show the partitions, replicas and settings of topics")
+                .flag("--alter", "add partitions to topics").flag("--delete", "delete topics")
+                .value("--topic", "topic", "the topic; a regular expression, except with --create")
+                .value("--topic-id", "topic-id", "with --describe, the id of the topic")
+                .value("--partitions", "count", "the number of partitions")
+                .value("--replication-factor", "count", "the number of replicas of each partition")
+                .value("--replica-assignment", "1:2,2:3",
+                        "the broker ids of each partition's replicas, such as 1:2,2:3")
+                .value("--config", "name=value", "a setting of the new topic; can be repeated")
+                .value("--delete-config", "name", "no longer supported; use kafka-configs.sh")
+                .value("--partition-size-limit-per-response", "count", "accepted for compatibility, and ignored")
+                .flag("--if-exists", "do not fail if the topic does not exist")
+                .flag("--if-not-exists", "do not fail if the topic already exists")
+                .flag("--exclude-internal", "leave out internal topics")
+                .flag("--under-replicated-partitions", "describe only partitions with a replica that is out of sync")
+                .flag("--unavailable-partitions", "describe only partitions without a leader")
+                .flag("--under-min-isr-partitions",
+                        "describe only partitions with fewer in-sync replicas than min.insync.replicas")
+                .flag("--at-min-isr-partitions", "describe only partitions with exactly min.insync.replicas in sync")
+                .flag("--topics-with-overrides", "with --describe, show only topics that override settings");
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -70,11 +76,11 @@ final class KafkaTopics {
     private static void check(Arguments given) {
         if (ACTIONS.stream().filter(given::has).count() != 1) {
             throw given.grammar().misused(
-                    "Command must include exactly one action: --list, --describe, --create, --alter or --delete");
+                    "Choose one action: --list, --describe, --create, --alter or --delete.");
         }
-        if (!given.has("--bootstrap-server")) throw given.grammar().misused("--bootstrap-server must be specified");
+        if (!given.has("--bootstrap-server")) throw given.grammar().misused("Give --bootstrap-server.");
         if (given.has("--describe") && given.has("--if-exists") && !given.has("--topic") && !given.has("--topic-id")) {
-            throw given.grammar().misused("--topic or --topic-id is required to describe a topic");
+            throw given.grammar().misused("--describe with --if-exists needs --topic or --topic-id.");
         }
         if (!given.has("--list") && !given.has("--describe")) Tool.needs(given, "--topic");
         if (given.has("--delete-config")) {
@@ -83,8 +89,8 @@ final class KafkaTopics {
         }
         if (given.has("--alter")) {
             if (given.has("--config")) {
-                throw given.grammar().misused("Option combination \"[[config], [bootstrap-server]]\" can't be used with"
-                        + " option \"[alter]\" (To alter topic configurations, the kafka-configs tool can be used.)");
+                throw given.grammar().misused(
+                        "--alter takes no --config. Use kafka-configs.sh to change the settings of a topic.");
             }
             Tool.needs(given, "--partitions");
         }
@@ -162,8 +168,8 @@ final class KafkaTopics {
         for (String each : given.all("--config")) {
             int equals = each.indexOf('=');
             if (equals <= 0) {
-                throw Failure.usage("requirement failed: Invalid topic config:"
-                        + " all configs to be added must be in the format \"key=val\".");
+                throw Failure.usage("requirement failed: Invalid topic config: all configs to be added must be in the"
+                        + " format \"key=val\".");
             }
             configs.add(new CreateTopicsRequest.Config(each.substring(0, equals).trim(),
                     each.substring(equals + 1).trim()));

@@ -53,8 +53,8 @@ final class KafkaTransactions {
     private static Grammar where() {
         return Argparse.grammar("kafka-transactions.sh [-h] [-v] [--command-config FILE] --bootstrap-server host:port"
                 + " COMMAND ...")
-                .value("--bootstrap-server", "host:port", "brokers, by commas")
-                .value("--command-config", "FILE", "settings of the connection");
+                .connection("--bootstrap-server", "host:port", "the brokers to connect to")
+                .connection("--command-config", "FILE", "a properties file with client settings, such as TLS and SASL");
     }
 
     private static Arguments read(Terminal terminal, String verb, List<String> words) {
@@ -62,37 +62,43 @@ final class KafkaTransactions {
             case "list" -> Argparse.read(terminal.out(), Argparse.grammar(WHERE
                     + "list [-h] [--duration-filter DURATION_FILTER]"
                     + " [--transactional-id-pattern TRANSACTIONAL_ID_PATTERN]")
-                    .value("--duration-filter", "DURATION_FILTER", "only transactions open for more milliseconds")
-                    .value("--transactional-id-pattern", "TRANSACTIONAL_ID_PATTERN", "only ids that match"), words);
+                    .value("--duration-filter", "DURATION_FILTER",
+                            "list only transactions that have been open for more than this many milliseconds")
+                    .value("--transactional-id-pattern", "TRANSACTIONAL_ID_PATTERN",
+                            "list only transactional ids that match this regular expression"), words);
             case "describe" -> Argparse.read(terminal.out(), Argparse.grammar(WHERE
                     + "describe [-h] --transactional-id TRANSACTIONAL_ID")
-                    .value("--transactional-id", "TRANSACTIONAL_ID", "which"), words, "--transactional-id");
+                    .value("--transactional-id", "TRANSACTIONAL_ID", "the transactional id"), words,
+                            "--transactional-id");
             case "describe-producers" -> Argparse.read(terminal.out(), partition(Argparse.grammar(WHERE
                     + "describe-producers [-h] [--broker-id BROKER_ID] --topic TOPIC --partition PARTITION"))
-                    .value("--broker-id", "BROKER_ID", "the replica that is asked; its leader if not given"), words,
+                    .value("--broker-id", "BROKER_ID", "the broker whose replica to ask (default: the leader)"), words,
                     "--topic", "--partition");
             case "abort" -> Argparse.read(terminal.out(), partition(Argparse.grammar(WHERE
                     + "abort [-h] --topic TOPIC --partition PARTITION [--start-offset START_OFFSET]"
                     + " [--producer-id PRODUCER_ID] [--producer-epoch PRODUCER_EPOCH]"
                     + " [--coordinator-epoch COORDINATOR_EPOCH]"))
-                    .value("--start-offset", "START_OFFSET", "where the transaction begins")
-                    .value("--producer-id", "PRODUCER_ID", "instead of the offset, with both epochs")
-                    .value("--producer-epoch", "PRODUCER_EPOCH", "of the producer")
-                    .value("--coordinator-epoch", "COORDINATOR_EPOCH", "as describe-producers says it"), words,
+                    .value("--start-offset", "START_OFFSET", "the offset at which the transaction starts")
+                    .value("--producer-id", "PRODUCER_ID",
+                            "instead of --start-offset, the producer id; needs both epochs")
+                    .value("--producer-epoch", "PRODUCER_EPOCH", "the producer epoch")
+                    .value("--coordinator-epoch", "COORDINATOR_EPOCH",
+                            "the coordinator epoch, as describe-producers shows it"), words,
                     "--topic", "--partition");
             case "find-hanging" -> Argparse.read(terminal.out(), partition(Argparse.grammar(WHERE
                     + "find-hanging [-h] [--broker-id BROKER_ID] [--max-transaction-timeout MAX_TRANSACTION_TIMEOUT]"
                     + " [--topic TOPIC] [--partition PARTITION]"))
-                    .value("--broker-id", "BROKER_ID", "only partitions it has")
-                    .value("--max-transaction-timeout", "MAX_TRANSACTION_TIMEOUT", "minutes; 15 if not given"), words);
+                    .value("--broker-id", "BROKER_ID", "search only the partitions on this broker")
+                    .value("--max-transaction-timeout", "MAX_TRANSACTION_TIMEOUT",
+                            "the longest transaction timeout in use, in minutes (default: 15)"), words);
             default -> Argparse.read(terminal.out(), Argparse.grammar(WHERE
                     + "forceTerminateTransaction [-h] --transactionalId TRANSACTIONALID")
-                    .value("--transactionalId", "TRANSACTIONALID", "which"), words, "--transactionalId");
+                    .value("--transactionalId", "TRANSACTIONALID", "the transactional id"), words, "--transactionalId");
         };
     }
 
     private static Grammar partition(Grammar grammar) {
-        return grammar.value("--topic", "TOPIC", "a topic").value("--partition", "PARTITION", "one of its partitions");
+        return grammar.value("--topic", "TOPIC", "the topic").value("--partition", "PARTITION", "the partition");
     }
 
     private static Failure failed(String what, RuntimeException why) {
@@ -161,9 +167,8 @@ final class KafkaTransactions {
     private static void abort(Arguments given, TransactionStates states) {
         TopicPartition partition = at(given);
         if (!given.has("--start-offset") && !given.has("--producer-id")) {
-            throw Failure.of(Exit.FAILED, "", "The transaction to abort must be identified either with --start-offset"
-                    + " (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and"
-                    + " --coordinator-epoch (for older brokers)");
+            throw Failure.of(Exit.FAILED, "",
+                    "abort needs --start-offset, or all of --producer-id, --producer-epoch and --coordinator-epoch.");
         }
         if (given.has("--start-offset")) {
             DescribeProducersResponse.Producer it = openAt(partition, given.number("--start-offset", 0), states);

@@ -61,34 +61,36 @@ final class OffsetReset {
     /// Adds those that say where to.
     static Grammar options(Grammar grammar) {
         return grammar
-                .flag("--dry-run", "only show").flag("--execute", "do it").flag("--export", "as CSV")
-                .flag("--to-earliest", "the first record").flag("--to-latest", "the end")
-                .flag("--to-current", "the offset it has").value("--to-offset", "offset", "that offset")
-                .value("--shift-by", "count", "so many on, or back").value("--to-datetime", "time",
+                .flag("--dry-run", "show what would be done, and change nothing")
+                .flag("--execute", "apply the new offsets").flag("--export", "print the new offsets as CSV")
+                .flag("--to-earliest", "reset to the earliest offset").flag("--to-latest", "reset to the latest offset")
+                .flag("--to-current", "reset to the currently committed offset")
+                .value("--to-offset", "offset", "reset to this offset")
+                .value("--shift-by", "count", "move the offsets by this number, which can be negative")
+                .value("--to-datetime", "time",
                         "2026-11-01T00:00:00.000")
-                .value("--by-duration", "duration", "P1DT2H before now")
-                .value("--from-file", "file", "topic,partition,offset lines");
+                .value("--by-duration", "duration", "reset to this long before now, such as P1DT2H")
+                .value("--from-file", "file", "reset to the offsets in a CSV file of topic,partition,offset");
     }
 
     /// Which options go together.
     static void check(Terminal terminal, Arguments given, Kind kind) {
         if (given.has("--dry-run") && given.has("--execute")) {
-            throw given.grammar().misused("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
+            throw given.grammar().misused("--execute and --dry-run cannot be used together.");
         }
         KafkaConsumerGroups.needsGroup(given, "--reset-offsets");
         for (String each : SCENARIOS) {
             Tool.conflicts(given, each, SCENARIOS.stream().filter(other -> !other.equals(each)).toArray(String[]::new));
         }
         if (SCENARIOS.stream().noneMatch(given::has)) {
-            throw given.grammar().misused("Option '[reset-offsets]' requires one of the following scenarios: "
+            throw given.grammar().misused("--reset-offsets needs one of these options: "
                     + SCENARIOS.stream().map(Tool::label).toList());
         }
         if (!given.has("--from-file") && !given.has(kind.some) && !given.has(kind.all)) {
-            throw given.grammar().misused("One of the reset scopes should be defined: " + kind.all + ", "
-                    + kind.some + ".");
+            throw given.grammar().misused("--reset-offsets needs " + kind.all + " or " + kind.some + ".");
         }
         if (!given.has("--dry-run") && !given.has("--execute")) {
-            terminal.err().println("WARN: nothing is changed without --execute; say --dry-run to mean that");
+            terminal.err().println("WARN: nothing is changed without --execute; add --dry-run to hide this warning");
         }
     }
 
@@ -256,7 +258,7 @@ final class OffsetReset {
             return hasZone ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
                     : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli();
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("'" + text + "' is no time such as 2026-11-01T00:00:00.000");
+            throw new IllegalArgumentException("'" + text + "' is not a time such as 2026-11-01T00:00:00.000");
         }
     }
 }

@@ -27,8 +27,8 @@ record PlainText(Kind keys, Kind values) implements RecordText {
             case "IntegerDecoder" -> Kind.INTEGER;
             case "LongDecoder" -> Kind.LONG;
             case "DefaultDecoder" -> Kind.BYTES;
-            default -> throw Failure.of(Exit.FAILED, "M-2022 UNKNOWN_DECODER", "Failed to load decoder class "
-                    + name + ": there are StringDecoder, IntegerDecoder, LongDecoder and DefaultDecoder of "
+            default -> throw Failure.of(Exit.FAILED, "M-2022 UNKNOWN_DECODER", "Failed to load decoder class " + name
+                    + ": the supported classes are StringDecoder, IntegerDecoder, LongDecoder and DefaultDecoder of "
                     + PACKAGE.substring(0, PACKAGE.length() - 1));
         };
     }
@@ -50,6 +50,6 @@ record PlainText(Kind keys, Kind values) implements RecordText {
 
     private static ByteBuffer whole(ByteBuffer bytes, int size) {
         if (bytes.remaining() >= size) return bytes;
-        throw new Malformed("a number of " + size + " bytes was expected where " + bytes.remaining() + " are");
+        throw new Malformed("expected a number of " + size + " bytes, but found " + bytes.remaining() + " bytes");
     }
 }

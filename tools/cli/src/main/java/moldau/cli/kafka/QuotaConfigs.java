@@ -115,11 +115,9 @@ final class QuotaConfigs {
         if (keys.stream().noneMatch(UserConfigs::isCredential)) {
             alterQuotas(set, unset);
         } else if (!keys.stream().allMatch(UserConfigs::isCredential)) {
-            throw refused("Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using"
-                    + " --bootstrap-server.");
+            throw refused("Change a user's quotas and SCRAM credentials in separate commands.");
         } else if (first.name.equals(DEFAULT)) {
-            throw refused("The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials"
-                    + " using --bootstrap-server.");
+            throw refused("SCRAM credentials need a user name: the default user cannot have them.");
         } else {
             new UserConfigs(admin.users(), out).alter(first.name, set, unset);
         }

@@ -50,11 +50,10 @@ interface RecordFormatter {
                     (record, _) -> print(out, CoordinatorText.TRANSACTIONS, record, _ -> true);
             case "ShareGroupStateMessageFormatter" ->
                     (record, _) -> print(out, CoordinatorText.SHARES, record, _ -> true);
-            default -> throw grammar.misused("There is no formatter " + name + " here, but " + TOOLS
-                    + String.join(", ", List.of("DefaultMessageFormatter", "NoOpMessageFormatter",
-                            "OffsetsMessageFormatter", "GroupMetadataMessageFormatter",
-                            "TransactionLogMessageFormatter", "ShareGroupMessageFormatter"))
-                    + " and group.share.ShareGroupStateMessageFormatter");
+            default -> throw grammar.misused("The formatter " + name + " is not supported. The supported ones are "
+                    + TOOLS + String.join(", ", List.of("DefaultMessageFormatter", "NoOpMessageFormatter",
+                    "OffsetsMessageFormatter", "GroupMetadataMessageFormatter", "TransactionLogMessageFormatter",
+                    "ShareGroupMessageFormatter")) + " and group.share.ShareGroupStateMessageFormatter");
         };
     }
 
@@ -73,8 +72,8 @@ interface RecordFormatter {
         try {
             line = kind.line(record, types);
         } catch (Malformed damaged) {
-            throw Failure.usage("Could not read record at offset " + record.offset() + " of " + record.topic()
-                    + ", which the formatter is not for: " + damaged.getMessage());
+            throw Failure.usage("The formatter cannot read the record at offset " + record.offset() + " of "
+                    + record.topic() + ": " + damaged.getMessage());
         }
         if (line == null) return;
         byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);

@@ -33,16 +33,17 @@ final class StorageFormat {
 
     private static Grammar grammar() {
         return Argparse.grammar(USAGE)
-                .value("-c,--config", "CONFIG", "server.properties of the node")
-                .value("-t,--cluster-id", "CLUSTER_ID", "the cluster the directories will belong to")
-                .value("-S,--add-scram", "ADD_SCRAM", "a SCRAM credential of the new cluster, such as"
-                        + " SCRAM-SHA-256=[name=alice,password=secret]; may be repeated")
-                .flag("-g,--ignore-formatted", "leave formatted directories alone")
-                .value("-r,--release-version", "RELEASE_VERSION", "features of this release")
-                .value("-f,--feature", "FEATURE", "name=level; may be repeated")
-                .flag("-s,--standalone", "this node is the only voter")
-                .flag("-N,--no-initial-controllers", "the voters are elsewhere")
-                .value("-I,--initial-controllers", "INITIAL_CONTROLLERS", "id@host:port:directory,...");
+                .value("-c,--config", "CONFIG", "the node's configuration file (server.properties)")
+                .value("-t,--cluster-id", "CLUSTER_ID", "the id of the cluster")
+                .value("-S,--add-scram", "ADD_SCRAM", "a SCRAM credential for the new cluster, such as"
+                        + " SCRAM-SHA-256=[name=alice,password=secret]; can be repeated")
+                .flag("-g,--ignore-formatted", "skip directories that are already formatted")
+                .value("-r,--release-version", "RELEASE_VERSION", "use the feature levels of this Kafka release")
+                .value("-f,--feature", "FEATURE", "a feature as name=level; can be repeated")
+                .flag("-s,--standalone", "make this node the only voter of a new quorum")
+                .flag("-N,--no-initial-controllers", "format a node that will join an existing quorum")
+                .value("-I,--initial-controllers", "INITIAL_CONTROLLERS",
+                        "the voters of a new quorum, as id@host:port:directory-id,...");
     }
 
     static int run(PrintStream out, List<String> words) {
@@ -85,13 +86,12 @@ final class StorageFormat {
     private static Format.Quorum quorum(Arguments given, NodeSettings settings) {
         boolean isStatic = !settings.voters().isEmpty();
         if (given.has("--standalone") && !settings.isController()) {
-            throw refused("M-2021 NO_CONTROLLER", "You can only use --standalone on a controller.");
+            throw refused("M-2021 NO_CONTROLLER", "--standalone needs a node whose process.roles includes controller.");
         }
         if (isStatic && (given.has("--standalone") || given.has("--initial-controllers"))) {
-            throw refused("M-2013 STATIC_VOTERS", "You cannot specify controller.quorum.voters and format the"
-                    + " node with --initial-controllers or --standalone. If you want to use dynamic quorum,"
-                    + " please remove controller.quorum.voters and specify"
-                    + " controller.quorum.bootstrap.servers instead.");
+            throw refused("M-2013 STATIC_VOTERS", "--standalone and --initial-controllers create a dynamic quorum, but"
+                    + " controller.quorum.voters defines a static one. Replace that setting with"
+                    + " controller.quorum.bootstrap.servers, or omit the option.");
         }
         if (given.has("--initial-controllers")) {
             String listener = settings.settings().get(BrokerSettings.CONTROLLER_LISTENER_NAMES).getFirst();
@@ -102,9 +102,8 @@ final class StorageFormat {
         if (given.has("--no-initial-controllers") || !settings.isController()) {
             return Format.Quorum.None.ELSEWHERE;
         }
-        throw refused("M-2013 NO_VOTERS", "Because controller.quorum.voters is not set on this controller, you must"
-                + " specify one of the following: --standalone, --initial-controllers, or"
-                + " --no-initial-controllers.");
+        throw refused("M-2013 NO_VOTERS", "This controller has no controller.quorum.voters, so it needs --standalone,"
+                + " --initial-controllers or --no-initial-controllers.");
     }
 
     private static Failure refused(String code, String message) {

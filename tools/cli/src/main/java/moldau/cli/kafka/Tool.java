@@ -22,9 +22,9 @@ final class Tool {
 
     static Grammar grammar(String usage) {
         return new Grammar(usage, Grammar.Voice.KAFKAS)
-                .value("--bootstrap-server", "host:port,...", "REQUIRED: where the cluster is")
-                .value("--command-config", "file", "settings of the connection")
-                .flag("--help", "this");
+                .connection("--bootstrap-server", "host:port,...", "REQUIRED: the brokers to connect to")
+                .connection("--command-config", "file", "a properties file with client settings, such as TLS and SASL")
+                .flag("--help", "show this help");
     }
 
     /// Reads the words; prints the help if it is asked for.

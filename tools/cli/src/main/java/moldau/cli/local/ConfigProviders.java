@@ -71,7 +71,7 @@ public final class ConfigProviders {
             String path = places.group(2) == null ? "" : places.group(2);
             String value = provider == null ? places.group() : provider.value(path, places.group(3));
             if (value == null) {
-                throw wrong(key + " asks for " + places.group() + ", which is not there");
+                throw wrong(key + " refers to " + places.group() + ", which does not exist");
             }
             places.appendReplacement(filled, Matcher.quoteReplacement(value));
         }
@@ -91,8 +91,8 @@ public final class ConfigProviders {
             case KAFKAS + "DirectoryConfigProvider" -> (path, key) -> read(roots, Path.of(path, key),
                     bytes -> new String(bytes, StandardCharsets.UTF_8));
             default -> throw wrong(prefix + "class is " + (type.isEmpty() ? "missing" : type)
-                    + "; there are EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of " + KAFKAS
-                    + "*, and no plug-ins");
+                    + "; only EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of " + KAFKAS
+                    + "* are supported");
         };
     }
 
@@ -101,7 +101,7 @@ public final class ConfigProviders {
             Pattern names = Pattern.compile(given.getOrDefault(allowlist, ".*"));
             return (_, key) -> names.matcher(key).matches() ? environment.get(key) : null;
         } catch (PatternSyntaxException e) {
-            throw wrong(allowlist + " is no regular expression: " + e.getDescription());
+            throw wrong(allowlist + " is not a valid regular expression: " + e.getDescription());
         }
     }
 
@@ -112,7 +112,7 @@ public final class ConfigProviders {
         try {
             return find.apply(Files.readAllBytes(plain));
         } catch (IOException | Malformed e) {
-            throw wrong("the file " + plain + ", which settings refer to, cannot be read");
+            throw wrong("cannot read the file " + plain + ", which a setting refers to");
         }
     }
 

@@ -39,8 +39,9 @@ public final class Launcher {
     private static Failure notOurs(ProcessHandle process) {
         String owner = process.info().user().orElse("");
         return Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "the node, process " + process.pid() + ", is "
-                + (owner.isEmpty() ? "another user's" : "of user " + owner) + ": you have no permission to stop it")
-                .hint("as that user", "the same command after sudo" + (owner.isEmpty() ? "" : " -u " + owner));
+                + (owner.isEmpty() ? "another user's"
+                : "owned by user " + owner) + ": you have no permission to stop it")
+                .hint("as that user", "run the same command with sudo" + (owner.isEmpty() ? "" : " -u " + owner));
     }
 
     /// Whether these are the arguments of `java … Main [kafka-server-start | server start | -c …] …`.

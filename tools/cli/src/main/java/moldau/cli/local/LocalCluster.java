@@ -58,7 +58,7 @@ public final class LocalCluster {
         for (LocalNode each : nodes()) if (each.id() == id) return each;
         throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", nodes().isEmpty()
                 ? "there is no cluster in " + folder : "the cluster in " + folder + " has no node " + id)
-                .hint("make one", "moldau cluster up -n 3")
+                .hint("create one", "moldau cluster up -n 3")
                 .hint("its nodes", "moldau cluster status");
     }
 
@@ -112,10 +112,10 @@ public final class LocalCluster {
     private static Failure notStarted(LocalNode node, boolean isDead) {
         String words = node.lastWords();
         return Failure.of(Exit.FAILED, "M-2018 NODE_NOT_STARTED", "node " + node.id()
-                + (isDead ? " ended" : " is not there after " + START_SECONDS_MAX + " s")
+                + (isDead ? " ended" : " did not start within " + START_SECONDS_MAX + " s")
                 + (words.isEmpty() ? "" : ":\n" + words))
-                .hint("all it said", node.log().toString())
-                .hint("end the others", "moldau cluster down");
+                .hint("its log", node.log().toString())
+                .hint("stop the others", "moldau cluster down");
     }
 
     /// Ends nodes in good order, together; by force those that take too long.

@@ -59,7 +59,8 @@ public record NewNode(
         for (int port = from; port < PORT_MAX; port += 2) {
             if (isFree(host, port) && isFree(host, port + 1)) return port;
         }
-        throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "no free ports at " + host + " from " + from + " on");
+        throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE",
+                "found no free ports on " + host + ", starting from port " + from);
     }
 
     private static boolean isFree(String host, int port) {

@@ -61,7 +61,7 @@ public final class NewUser {
         }
         settings.put("sasl.mechanism", MECHANISM);
         settings.put("sasl.jaas.config", login);
-        var text = new StringBuilder("# Gives whoever has it the rights of a user: keep it secret.\n");
+        var text = new StringBuilder("# This file contains a user's credentials. Keep it secret.\n");
         settings.forEach((key, value) -> text.append(key).append('=').append(escaped(value)).append('\n'));
         SecretFile.write(file, text.toString());
     }

@@ -20,7 +20,7 @@ public record NewVoter(int node, Uuid directory, List<AddRaftVoterRequest.Listen
     /// @throws Failure if it is no controller, or was not formatted
     public static NewVoter of(Map<String, String> settings) {
         if (!settings.getOrDefault("process.roles", "").contains("controller")) {
-            throw Failure.of(Exit.FAILED, "M-2021 NO_CONTROLLER", "process.roles has no controller");
+            throw Failure.of(Exit.FAILED, "M-2021 NO_CONTROLLER", "process.roles does not include controller");
         }
         String dirs = settings.getOrDefault("metadata.log.dir",
                 settings.getOrDefault("log.dirs", settings.getOrDefault("log.dir", "")));
@@ -53,7 +53,8 @@ public record NewVoter(int node, Uuid directory, List<AddRaftVoterRequest.Listen
                 break;
             }
         }
-        if (found.isEmpty()) throw new IllegalArgumentException("listeners has none of controller.listener.names");
+        if (found.isEmpty()) throw new IllegalArgumentException(
+                "listeners includes none of the controller.listener.names");
         return found;
     }
 

@@ -48,8 +48,8 @@ public final class MigrateCommand {
         String what = words.isEmpty() ? "" : words.getFirst();
         if (!what.equals("imports")) throw Failure.unknownVerb("moldau migrate", what, List.of("imports"));
         Arguments given = Session.read(terminal, new Grammar("moldau migrate imports DIR [--dry-run]")
-                .flag("--dry-run", "says what would change, and changes nothing")
-                .flag("-h,--help", "this"), words.subList(1, words.size()));
+                .flag("--dry-run", "show what would change, and change nothing")
+                .withHelp(), words.subList(1, words.size()));
         if (given == null) return Exit.OK;
         Path root = Path.of(given.onlyWord("a directory"));
         if (!Files.exists(root)) throw Failure.of(Exit.NOT_FOUND, "M-2040 NO_SOURCES", "there is no " + root);
@@ -126,20 +126,22 @@ public final class MigrateCommand {
                 + count(files, "file"));
         if (!left.isEmpty()) {
             terminal.out().println();
-            terminal.out().println("Without a counterpart, and as they were:");
+            terminal.out().println("These imports have no counterpart in Moldau and were not changed:");
             for (String each : left) terminal.out().println("  " + each);
         }
         if (!foreign.isEmpty()) {
             terminal.out().println();
-            terminal.out().println("Of libraries that implement Apache's interfaces, and so do not fit these imports.");
-            terminal.out().println("A program that needs them has to keep Apache's imports:");
+            terminal.out().println(
+                    "These libraries implement Apache Kafka's interfaces, so they do not work with the new imports.");
+            terminal.out().println("A program that needs them has to keep Apache Kafka's imports:");
             for (String each : foreign) terminal.out().println("  " + each);
         }
         if (!builds.isEmpty()) {
             terminal.out().println();
-            terminal.out().println("Dependencies are yours to change. In place of kafka-clients, kafka-streams and");
-            terminal.out().println("kafka-streams-test-utils come moldau-client, moldau-streams and -streams-test");
-            terminal.out().println("of dev.moldau, in");
+            terminal.out().println("Change the dependencies yourself: replace kafka-clients, kafka-streams and");
+            terminal.out().println(
+                    "kafka-streams-test-utils with moldau-client, moldau-streams and moldau-streams-test");
+            terminal.out().println("(group dev.moldau) in");
             for (Path each : builds) terminal.out().println("  " + Printable.escape(each.toString()));
         }
         return left.isEmpty() && foreign.isEmpty() ? Exit.OK : Exit.FAILED;

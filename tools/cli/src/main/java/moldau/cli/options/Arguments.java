@@ -76,7 +76,8 @@ public final class Arguments {
     /// As above, of what may not be below `least`.
     public int integer(String option, int otherwise, int least) {
         int number = integer(option, otherwise);
-        if (has(option) && number < least) throw grammar.misused(option + " is at least " + least + ", not " + number);
+        if (has(option) && number < least) throw grammar.misused(option + " must be at least " + least + ", not "
+                + number);
         return number;
     }
 
@@ -95,7 +96,7 @@ public final class Arguments {
         String first = null;
         for (String each : alternatives) {
             if (!has(each)) continue;
-            if (first != null) throw grammar.misused(first + " and " + each + " exclude each other");
+            if (first != null) throw grammar.misused(first + " and " + each + " cannot be used together");
             first = each;
         }
     }

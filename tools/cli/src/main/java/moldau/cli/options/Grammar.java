@@ -18,7 +18,9 @@ public final class Grammar {
     /// @param argument what the value is called in the usage; empty for a flag
     /// @param isOptional the value may be left off
     /// @param choices the values that it may have; empty for any
-    record Option(List<String> names, String argument, boolean isOptional, List<String> choices, String purpose) {}
+    /// @param isConnection whether it says how to reach the cluster; the help lists such options last
+    record Option(List<String> names, String argument, boolean isOptional, List<String> choices, String purpose,
+            boolean isConnection) {}
 
     /// Who words the complaints: ours, or one of the two readers of options that Kafka's tools have.
     public enum Voice {
@@ -58,6 +60,16 @@ public final class Grammar {
         return add(names, argument, false, List.of(), purpose);
     }
 
+    /// An option with a value that says where the cluster is or how to connect to it.
+    public Grammar connection(String names, String argument, String purpose) {
+        return add(new Option(List.of(names.split(",")), argument, false, List.of(), purpose, true));
+    }
+
+    /// Adds `-h` and `--help`.
+    public Grammar withHelp() {
+        return flag("-h,--help", "show this help");
+    }
+
     /// An option with one of some values, whatever the case of their letters.
     ///
     /// @param choices such as `json|name`
@@ -71,7 +83,10 @@ public final class Grammar {
     }
 
     private Grammar add(String names, String argument, boolean isOptional, List<String> choices, String purpose) {
-        var option = new Option(List.of(names.split(",")), argument, isOptional, choices, purpose);
+        return add(new Option(List.of(names.split(",")), argument, isOptional, choices, purpose, false));
+    }
+
+    private Grammar add(Option option) {
         for (String name : option.names()) {
             Option before = byName.put(name, option);
             assert before == null : name;
@@ -148,7 +163,7 @@ public final class Grammar {
         List<String> choices = option.choices();
         if (choices.isEmpty()) return value;
         for (String each : choices) if (each.equalsIgnoreCase(value)) return each;
-        Failure failure = Failure.usage(name + (choices.size() == 1 ? " can only be " : " is one of ")
+        Failure failure = Failure.usage(name + (choices.size() == 1 ? " must be " : " must be one of ")
                 + String.join(", ", choices) + ", not '" + value + "'");
         String nearest = Spelling.to(value, choices);
         if (!nearest.isEmpty()) failure.hint("did you mean", name + " " + nearest);
@@ -217,29 +232,8 @@ public final class Grammar {
         return option.names().getLast();
     }
 
-    /// The usage line and a line for each option.
+    /// The text that `--help` prints.
     public String help() {
-        StringBuilder text = new StringBuilder("usage: ").append(usage).append('\n');
-        List<Option> shown = new ArrayList<>();
-        int width = 0;
-        for (Option each : byName.values()) {
-            if (shown.contains(each)) continue;
-            shown.add(each);
-            width = Math.max(width, Math.min(34, label(each).length()));
-        }
-        for (Option each : shown) {
-            String label = label(each);
-            text.append("  ").append(label);
-            if (label.length() > width) text.append("\n  ").repeat(" ", width);
-            else text.repeat(" ", width - label.length());
-            text.append("  ").append(each.purpose()).append('\n');
-        }
-        return text.toString();
-    }
-
-    private static String label(Option option) {
-        String names = String.join(", ", option.names());
-        if (option.argument().isEmpty()) return names;
-        return names + (option.isOptional() ? " [" + option.argument() + "]" : " <" + option.argument() + ">");
+        return HelpPage.of(usage, byName.values().stream().distinct().toList());
     }
 }

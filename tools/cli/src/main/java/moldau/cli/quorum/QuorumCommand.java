@@ -71,15 +71,17 @@ public final class QuorumCommand {
 
     private static int join(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau quorum join -c server.properties [--dry-run]")
-                .value("-c,--config", "server.properties", "of the controller that is to vote; it has to run")
-                .flag("--dry-run", "only show what would be done").flag("-y,--yes", "do not ask"), words);
+                .value("-c,--config", "server.properties",
+                        "the configuration file of the new controller, which must be running")
+                .flag("--dry-run", "show what would be done, and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         if (!given.has("--config")) throw given.grammar().misused("needs -c");
         var voter = NewVoter.of(SettingsFile.read(given.get("--config", "")));
         return Session.run(terminal, given, null, cluster -> {
             var admission = new VoterAdmission(cluster.admin().quorum(), voter);
             if (admission.isDone()) {
-                terminal.out().println("controller " + voter.node() + " votes already");
+                terminal.out().println("controller " + voter.node() + " is already a voter");
                 return Exit.OK;
             }
             String plan = admission.plan();
@@ -89,14 +91,15 @@ public final class QuorumCommand {
             }
             if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
             admission.carryOut();
-            terminal.out().println("controller " + voter.node() + " votes");
+            terminal.out().println("controller " + voter.node() + " is now a voter");
             return Exit.OK;
         });
     }
 
     private static int leave(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau quorum leave NODE [--dry-run | --yes]")
-                .flag("--dry-run", "only show what would be done").flag("-y,--yes", "do not ask"), words);
+                .flag("--dry-run", "show what would be done, and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String word = given.onlyWord("the id of a voter");
         if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not the id of a voter");
@@ -109,20 +112,20 @@ public final class QuorumCommand {
         DescribeQuorumResponse.ReplicaState leaving = null;
         for (var each : voters) if (each.replicaId() == node) leaving = each;
         if (leaving == null) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "node " + node + " is no voter")
-                    .hint("those that are", "moldau quorum status");
+            throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "node " + node + " is not a voter")
+                    .hint("list them", "moldau quorum status");
         }
         VoterRoll roll = VoterRoll.of(now);
         VoterRoll then = roll.without(node);
         if (then.spare() < 0) {
-            throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "without controller " + node + " nothing could be"
-                    + " decided any more: " + (then.voters() == 0 ? "it is the only voter" : then.silence()))
-                    .hint("who votes", "moldau quorum status");
+            throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "without controller " + node + " the quorum would have"
+                    + " no majority: " + (then.voters() == 0 ? "it is the only voter" : then.silence()))
+                    .hint("list the voters", "moldau quorum status");
         }
         boolean isAlive = !roll.silent().contains(node);
         Optional<Boolean> autoJoin = isAlive ? autoJoin(cluster, node) : Optional.empty();
-        if (autoJoin.orElse(false)) throw joinsByItself(node, "would join again at once");
-        String plan = "controller " + node + " votes no more; of the " + then.voters() + " that are left, "
+        if (autoJoin.orElse(false)) throw joinsByItself(node, "would rejoin immediately");
+        String plan = "Controller " + node + " will stop being a voter. Of the remaining " + then.voters() + ", "
                 + then.outlook();
         if (given.has("--dry-run")) {
             terminal.out().println(plan);
@@ -131,7 +134,7 @@ public final class QuorumCommand {
         if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
         cluster.admin().quorum().remove(node, leaving.replicaDirectoryId());
         boolean mayComeBack = isAlive && autoJoin.isEmpty();
-        if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "has joined again at once");
+        if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "rejoined immediately");
         terminal.out().println("controller " + node + " has left the quorum");
         return Exit.OK;
     }
@@ -162,9 +165,9 @@ public final class QuorumCommand {
     }
 
     private static Failure joinsByItself(int node, String what) {
-        return Failure.of(Exit.FAILED, "M-2034 JOINS_BY_ITSELF", "controller " + node + " " + what + ", for it has "
-                + AUTO_JOIN + "=true")
-                .hint("first", "stop it, and take that line out of its settings")
+        return Failure.of(Exit.FAILED, "M-2034 JOINS_BY_ITSELF",
+                "controller " + node + " " + what + ", because it has " + AUTO_JOIN + "=true")
+                .hint("first", "stop it, and remove that setting from its configuration file")
                 .hint("then", "moldau quorum leave " + node);
     }
 }

@@ -36,8 +36,8 @@ public final class VoterAdmission {
 
     String plan() {
         return "controller " + voter.node() + (replaces()
-                ? " votes in the place of its former self, whose directory was " + known
-                : " becomes a voter, one of " + (roll.voters() + 1));
+                ? " will replace its earlier registration as a voter, which had the directory id " + known
+                : " will become a voter, one of " + (roll.voters() + 1));
     }
 
     /// @throws Failure if another node votes under the same id
@@ -45,9 +45,10 @@ public final class VoterAdmission {
         if (isDone()) return;
         if (replaces()) {
             if (!roll.silent().contains(voter.node())) {
-                throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN", "another controller votes as node " + voter.node())
-                        .hint("if it has just ended", "try again in a few seconds")
-                        .hint("else", "give this one a node.id of its own");
+                throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN",
+                        "another running controller is a voter with node id " + voter.node())
+                        .hint("if it has just stopped", "try again in a few seconds")
+                        .hint("else", "give this controller a different node.id");
             }
             quorum.remove(voter.node(), known);
         }

@@ -39,6 +39,6 @@ record VoterRoll(int voters, List<Integer> silent) {
 
     String silence() {
         String ids = String.join(", ", silent.stream().map(String::valueOf).toList());
-        return (silent.size() == 1 ? "node " + ids + " is" : "nodes " + ids + " are") + " not heard from";
+        return (silent.size() == 1 ? "node " + ids + " is" : "nodes " + ids + " are") + " not responding";
     }
 }

@@ -45,7 +45,7 @@ public final class QuotaCommand {
 
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau quota ls [-o json]")
-                .choice("-o,--output", "json", "a line of JSON each"), words);
+                .choice("-o,--output", "json", "print one line of JSON for each entry"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
             Map<QuotaHolder, Map<QuotaOption, Double>> all = all(cluster);
@@ -89,7 +89,7 @@ public final class QuotaCommand {
         var wanted = new EnumMap<QuotaOption, Double>(QuotaOption.class);
         for (QuotaOption each : named(given, holder)) wanted.put(each, each.read(given.get(each.option(), "")));
         if (wanted.isEmpty()) {
-            throw grammar.misused("say how much, such as "
+            throw grammar.misused("give at least one quota, such as "
                     + (holder.isAddress() ? "--connections 20" : "--produce 10MB"));
         }
         return Session.run(terminal, given, null, cluster -> {
@@ -103,7 +103,8 @@ public final class QuotaCommand {
 
     private static int remove(Terminal terminal, List<String> words) {
         Grammar grammar = Session.grammar("moldau quota rm" + WHOM);
-        for (QuotaOption each : QuotaOption.values()) grammar.flag(each.option(), "only this quota, not all");
+        for (QuotaOption each : QuotaOption.values()) grammar.flag(each.option(),
+                "remove only this quota (default: all)");
         Arguments given = Session.read(terminal, grammar, words);
         if (given == null) return Exit.OK;
         QuotaHolder holder = QuotaHolder.of(given);
@@ -113,10 +114,10 @@ public final class QuotaCommand {
                     .filter(each -> named.isEmpty() || named.contains(each))
                     .map(each -> new Operation(each.key, 0, true)).toList();
             if (gone.isEmpty()) {
-                throw Failure.of(Exit.NOT_FOUND, "", "there is no such quota").hint("what there is", "moldau quota ls");
+                throw Failure.of(Exit.NOT_FOUND, "", "no such quota is set").hint("list them", "moldau quota ls");
             }
             alter(cluster, holder, gone);
-            terminal.out().println(gone.size() + (gone.size() == 1 ? " quota" : " quotas") + " gone");
+            terminal.out().println(gone.size() + (gone.size() == 1 ? " quota" : " quotas") + " removed");
             return Exit.OK;
         });
     }
@@ -147,7 +148,8 @@ public final class QuotaCommand {
     private static List<QuotaOption> named(Arguments given, QuotaHolder holder) {
         List<QuotaOption> named = Arrays.stream(QuotaOption.values()).filter(each -> given.has(each.option())).toList();
         if (named.stream().allMatch(each -> fits(each, holder))) return named;
-        throw given.grammar().misused("--connections is the quota of an ip; the others are those of users and clients");
+        throw given.grammar().misused(
+                "--connections applies only to IP addresses, and the other quotas only to users and client ids");
     }
 
     private static Map<QuotaHolder, Map<QuotaOption, Double>> all(ClusterClients cluster) {

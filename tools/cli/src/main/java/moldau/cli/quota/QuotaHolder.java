@@ -29,7 +29,8 @@ record QuotaHolder(Map<String, String> names) {
         }
         if (names.isEmpty() || 2 * names.size() != words.size() || names.containsKey(IP) && names.size() > 1) {
             throw given.grammar().misused(
-                    "say for whom, such as: user alice, client web, user alice client web, ip 10.0.0.7, user '*'");
+                    "expected a user, client id or IP address, such as: user alice, client web, user alice client web,"
+                            + " ip 10.0.0.7, user '*'");
         }
         return new QuotaHolder(names);
     }

@@ -8,11 +8,14 @@ import moldau.cli.terminal.Failure;
 
 /// The five quotas, as the command line calls them and as Kafka does.
 enum QuotaOption {
-    PRODUCE("producer_byte_rate", "size", "bytes written in a second, on each broker: 500kB, 10MB, 8MiB"),
-    CONSUME("consumer_byte_rate", "size", "bytes read in a second, on each broker"),
-    TIME("request_percentage", "percent", "of the time of one loop, on each broker"),
-    PARTITIONS("controller_mutation_rate", "number", "partitions made or deleted in a second"),
-    CONNECTIONS("connection_creation_rate", "number", "new connections of an ip in a second, on each broker");
+    PRODUCE("producer_byte_rate", "size",
+            "bytes produced per second per broker, such as 500kB, 10MB or 8MiB (producer_byte_rate)"),
+    CONSUME("consumer_byte_rate", "size", "bytes fetched per second per broker (consumer_byte_rate)"),
+    TIME("request_percentage", "percent", "request time, in percent of one event loop per broker (request_percentage)"),
+    PARTITIONS("controller_mutation_rate", "number",
+            "partitions created or deleted per second (controller_mutation_rate)"),
+    CONNECTIONS("connection_creation_rate", "number",
+            "new connections per second per broker from an IP address (connection_creation_rate)");
 
     private static final Pattern NUMBER = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)%?");
     private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,18}(?:\\.\\d{1,9})?) ?(?:([kmg])(i)?)?b?(?:/s)?");

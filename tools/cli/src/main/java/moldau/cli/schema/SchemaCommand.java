@@ -55,8 +55,8 @@ public final class SchemaCommand {
 
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("ls [SUBJECT]")
-                .flag("--deleted", "also what is deleted softly")
-                .choice("-o,--output", "json", "a line for each, with its schema"), words);
+                .flag("--deleted", "include soft-deleted subjects and versions")
+                .choice("-o,--output", "json", "print one line of JSON for each entry, with its schema"), words);
         if (given == null) return Exit.OK;
         String subject = given.word(null);
         boolean withDeleted = given.has("--deleted");
@@ -80,8 +80,8 @@ public final class SchemaCommand {
 
     private static int get(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("get [SUBJECT] [--version number | --id number]")
-                .value("--version", "number", "the latest by default")
-                .value("--id", "number", "as records name it"), words);
+                .value("--version", "number", "the version to print (default: the latest)")
+                .value("--id", "number", "print the schema with this id, which records carry"), words);
         if (given == null) return Exit.OK;
         given.exclude("--version", "--id");
         String subject = given.has("--id") ? given.word("") : given.onlyWord("a subject, or --id");
@@ -95,15 +95,16 @@ public final class SchemaCommand {
     }
 
     private static SchemaDefinition source(Terminal terminal, Arguments given) {
-        if (given.words().size() != 2) throw given.grammar().misused("needs a subject and a file, or - for the input");
+        if (given.words().size() != 2) throw given.grammar().misused(
+                "expected a subject and a file, or - for standard input");
         return SchemaSource.read(terminal, given, given.words().getLast());
     }
 
     private static int add(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, SchemaSource.addTo(grammar("add SUBJECT FILE"))
-                .flag("--normalize", "what differs only in order is the same schema")
-                .value("--id", "number", "in the mode import")
-                .value("--version", "number", "in the mode import"), words);
+                .flag("--normalize", "normalize the schema, so that a different order does not make a new version")
+                .value("--id", "number", "register the schema with this number; needs IMPORT mode")
+                .value("--version", "number", "register the schema with this number; needs IMPORT mode"), words);
         if (given == null) return Exit.OK;
         SchemaDefinition definition = source(terminal, given);
         Map<String, Object> chosen = PlainJson.object();
@@ -145,9 +146,9 @@ public final class SchemaCommand {
 
     private static int delete(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("delete SUBJECT [--version number] [--permanent] [--yes]")
-                .value("--version", "number", "only this one")
-                .flag("--permanent", "of what is deleted softly already")
-                .flag("-y,--yes", "do not ask"), words);
+                .value("--version", "number", "delete only this version")
+                .flag("--permanent", "permanently delete what is already soft-deleted")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String subject = given.onlyWord("a subject");
         String version = given.get("--version", null);
@@ -155,8 +156,9 @@ public final class SchemaCommand {
         return ask(terminal, given, registry -> {
             registry.versions(subject, true);
             String plan = (version == null ? subject : "version " + version + " of " + subject) + (permanent
-                    ? " will be gone, and records that have no other subject's schema can no longer be decoded."
-                    : " will not be listed any more; records can still be decoded.");
+                    ? " will be deleted permanently. Records can then no longer be decoded, unless another subject has"
+                            + " their schema."
+                    : " will be soft-deleted and no longer listed. Records can still be decoded.");
             if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
             terminal.out().println(subject + ": deleted " + (permanent ? "permanently" : "softly") + ", versions "
                     + registry.delete(subject, version, permanent));
@@ -166,9 +168,11 @@ public final class SchemaCommand {
 
     private static int config(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("config [SUBJECT] [--compatibility level] [--mode mode]")
-                .choice("--compatibility", choices(CompatibilityLevel.values()), "what a new version owes to others")
-                .choice("--mode", choices(RegistryMode.values()), "what may be written")
-                .flag("--force", "begin an import although there are schemas"), words);
+                .choice("--compatibility", choices(CompatibilityLevel.values()),
+                        "set the compatibility level that new versions must meet")
+                .choice("--mode", choices(RegistryMode.values()),
+                        "set the mode, which decides whether schemas can be registered")
+                .flag("--force", "switch to IMPORT mode even if schemas exist"), words);
         if (given == null) return Exit.OK;
         given.require("--force", "--mode");
         String scope = given.word(SubjectNames.ALL);

@@ -27,8 +27,10 @@ final class SchemaSource {
     private SchemaSource() {}
 
     static Grammar addTo(Grammar grammar) {
-        return grammar.choice("--type", "avro|json|protobuf", "where neither the file's name nor its text tells")
-                .value("--ref", "name=subject[@version]", "a type, $ref or import that it needs; may be repeated");
+        return grammar.choice("--type", "avro|json|protobuf",
+                "the schema type (default: detected from the file's name or content)")
+                .value("--ref", "name=subject[@version]",
+                        "a schema reference for a named type, $ref or import; can be repeated");
     }
 
     /// @param file `-` for the input
@@ -45,7 +47,7 @@ final class SchemaSource {
     private static byte[] bytes(Terminal terminal, String file) {
         try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) throw misfit(file + " has more than " + (BYTES_MAX >> 20) + " MB");
+            if (bytes.length > BYTES_MAX) throw misfit(file + " is larger than " + (BYTES_MAX >> 20) + " MB");
             return bytes;
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
@@ -74,11 +76,13 @@ final class SchemaSource {
                 return SchemaType.JSON;
             }
             if (map.get("schema") instanceof String) {
-                throw misfit(file + " is a request or an answer of a registry").hint("the schema in it",
+                throw misfit(file + " is a request or response of the registry API, not a schema")
+                        .hint("extract the schema",
                         "jq -r .schema");
             }
         }
-        throw Failure.usage(file + " does not tell its format").hint("say it", "--type avro, or --type json");
+        throw Failure.usage(file + " has no recognizable schema type")
+                .hint("name the type", "--type avro, or --type json");
     }
 
     private static SchemaDefinition.Use reference(Arguments given, String text) {

@@ -76,11 +76,11 @@ final class EmptiedDisk {
         new NodeStorage(node).format(found.clusterId(), Format.Quorum.None.ELSEWHERE,
                 Bootstrap.atFormat(Features.METADATA_LATEST), true);
         terminal.err().println("warning " + node.metadataLogDir() + " is empty: node " + node.nodeId()
-                + " goes back to its cluster, and copies what it held from the others");
+                + " rejoins its cluster and copies its data from the other nodes");
     }
 
     private Found find(Terminal terminal) {
-        String why = "it knows of no other node";
+        String why = "no other node is known";
         for (ClusterClients each : ways()) {
             try (each) {
                 // The others may be starting at this very moment.
@@ -90,13 +90,14 @@ final class EmptiedDisk {
                 why = e.getMessage();
             }
         }
-        throw Failure.of(Exit.FAILED, "M-2036 DATA_GONE", "the data of node " + node.nodeId() + " are gone from "
-                + node.metadataLogDir() + ", and its cluster is not found: " + why)
-                .hint("if they are elsewhere", "mount the disk, or set log.dirs in " + file)
-                .hint("if other nodes run", (given.has("-c") ? "start it again when most of them do"
-                        : "moldau server start" + (isSecure() ? " --secure" : "") + " --join HOST:PORT, the Kafka"
-                                + " address of one"))
-                .hint("to begin anew", "delete " + file.toAbsolutePath().getParent());
+        throw Failure.of(Exit.FAILED, "M-2036 DATA_GONE", "the data of node " + node.nodeId() + " is missing from "
+                + node.metadataLogDir() + ", and its cluster cannot be reached: " + why)
+                .hint("if the data is elsewhere", "mount the disk, or set log.dirs in " + file)
+                .hint("if other nodes are running", (given.has("-c")
+                        ? "start this node again when a majority is running"
+                        : "moldau server start" + (isSecure() ? " --secure"
+                                : "") + " --join HOST:PORT, with the Kafka address of one of them"))
+                .hint("to start a new cluster", "delete " + file.toAbsolutePath().getParent());
     }
 
     /// The other controllers that its settings name, then the node that the command names.
@@ -128,9 +129,9 @@ final class EmptiedDisk {
     private void expectOwn(String clusterId) {
         Path noted = file.resolveSibling(NewNode.CLUSTER_ID);
         if (!Files.exists(noted) || lines(noted).contains(clusterId)) return;
-        throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN", "node " + node.nodeId() + " was of cluster "
-                + String.join("", lines(noted)) + ", and who answers is of " + clusterId)
-                .hint("as a new node of that one", "delete " + file.toAbsolutePath().getParent() + " first");
+        throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN", "node " + node.nodeId() + " belonged to cluster "
+                + String.join("", lines(noted)) + ", but the node that answered belongs to " + clusterId)
+                .hint("to join that cluster as a new node", "delete " + file.toAbsolutePath().getParent() + " first");
     }
 
     private static List<String> lines(Path file) {

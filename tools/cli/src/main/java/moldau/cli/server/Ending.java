@@ -48,7 +48,7 @@ final class Ending {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        LOG.error("The node did not stop within {} s and is ended; the next start checks its logs",
+        LOG.error("The node did not shut down within {} s and is being halted. The next start will recover its logs.",
                 seconds);
         Runtime.getRuntime().halt(Exit.FAILED);
     }
@@ -58,7 +58,7 @@ final class Ending {
             server.close();
             NodeFile.remove(server.node().settings().metadataLogDir());
         } catch (RuntimeException e) {
-            LOG.error("The stop was not clean", e);
+            LOG.error("The shutdown was not clean", e);
         } finally {
             ended.countDown();
         }

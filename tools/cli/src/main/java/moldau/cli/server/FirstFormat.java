@@ -22,8 +22,8 @@ final class FirstFormat {
                 .anyMatch(each -> Files.exists(Path.of(each, MetaProperties.FILE.text())))) return;
         if (clusterId.isBlank()) {
             throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS",
-                    "--format takes the cluster's id from the variable CLUSTER_ID, which is not set")
-                    .hint("for a new cluster", "kafka-storage.sh random-uuid, and the same for all of its nodes");
+                    "--format takes the cluster id from the variable CLUSTER_ID, which is not set")
+                    .hint("for a new cluster", "run kafka-storage.sh random-uuid, and use that id on all nodes");
         }
         var storage = new NodeStorage(settings);
         storage.format(clusterId, quorum(settings, storage), Bootstrap.atFormat(Features.METADATA_LATEST), false);
@@ -34,7 +34,8 @@ final class FirstFormat {
         if (!settings.voters().isEmpty()) return Format.Quorum.None.FIXED;
         if (!settings.isController()) return Format.Quorum.None.ELSEWHERE;
         if (settings.isBroker() && settings.bootstrap().size() <= 1) return storage.standalone();
-        throw Failure.of(Exit.FAILED, "M-2013 NO_VOTERS", "--format cannot know who votes first in this quorum")
+        throw Failure.of(Exit.FAILED, "M-2013 NO_VOTERS",
+                "--format cannot determine the initial voters of the controller quorum")
                 .hint("name the voters", "controller.quorum.voters")
                 .hint("or format by hand", "kafka-storage.sh format with --standalone, --initial-controllers or"
                         + " --no-initial-controllers");

@@ -39,7 +39,7 @@ final class FirstScreen {
         out.println("  " + moldau + " consume clicks --from-beginning" + more);
         if (securing != null) {
             out.println("  " + moldau + " user add bob --out bob.properties" + more);
-            if (securing.invites()) out.println("  " + moldau + " server invite      (for another machine)");
+            if (securing.invites()) out.println("  " + moldau + " server invite      (to add another machine)");
         }
         out.println("  " + moldau + " server stop"
                 + (securing != null ? " -c " + NodeFolders.SECURE + "/server.properties"
@@ -48,7 +48,8 @@ final class FirstScreen {
     }
 
     private static void user(PrintStream out, Securing securing) {
-        out.println("  clients  use " + NodeFolders.SECURE + "/client.properties; commands run here find that file");
+        out.println("  clients  use " + NodeFolders.SECURE
+                + "/client.properties; commands in this directory use it automatically");
         if (securing.password().isEmpty()) return;
         out.println("  user     " + Securing.USER + ", password " + securing.password() + " (not shown again)");
     }

@@ -55,16 +55,16 @@ public final class HistoryCommand {
 
     public static int run(Terminal terminal, List<String> words) {
         Grammar grammar = new Grammar("moldau history [--at 03:00] [--for 1h] [--topic NAME | --group NAME]")
-                .value("--at", "time", "from when: 03:00 is the last one; -8h; 2026-11-01T03:00")
-                .value("--for", "duration", "how long: 5m after --at, else the last 1h")
-                .value("--topic", "name", "of one topic")
-                .value("--group", "name", "of one group")
-                .value("-n,--lines", "count", "topics and groups to show; 10")
-                .flag("--utc", "times are read and shown in UTC, not as this machine's")
-                .value("-c,--config", "FILE", "the node's settings, if it was not started in this folder")
-                .value("--data", "DIR", "or the data directory that has its metadata log")
-                .choice("-o,--output", "json", "a line of JSON for each row; what is not known is null")
-                .flag("-h,--help", "this");
+                .value("--at", "time", "the start time, such as 03:00 (the most recent one), -8h or 2026-11-01T03:00")
+                .value("--for", "duration", "the length of the period (default: 5m with --at, otherwise the last 1h)")
+                .value("--topic", "name", "show only this topic")
+                .value("--group", "name", "show only this group")
+                .value("-n,--lines", "count", "the number of topics and groups to show (default: 10)")
+                .flag("--utc", "read and show times in UTC instead of the local time zone")
+                .value("-c,--config", "FILE", "the node's configuration file, if it was not started in this directory")
+                .value("--data", "DIR", "instead of -c, the node's metadata log directory")
+                .choice("-o,--output", "json", "print one line of JSON for each row; unknown values are null")
+                .withHelp();
         Arguments given = Session.read(terminal, grammar, words);
         if (given == null) return Exit.OK;
         if (!given.words().isEmpty()) throw grammar.misused("did not expect '" + given.words().getFirst() + "'");
@@ -73,10 +73,11 @@ public final class HistoryCommand {
         ZoneId zone = given.has("--utc") ? ZoneOffset.UTC : ZoneId.systemDefault();
         long nowMs = System.currentTimeMillis();
         long spanMs = given.has("--for") ? given.durationMs("--for") : given.has("--at") ? AT_MS : LATELY_MS;
-        if (spanMs < NodeHistory.STEP_MS || spanMs > NodeHistory.KEPT_MS) throw grammar.misused("--for is 10s to 31d");
+        if (spanMs < NodeHistory.STEP_MS || spanMs > NodeHistory.KEPT_MS) throw grammar.misused(
+                "--for must be between 10s and 31d");
         long fromMs = given.has("--at") ? time(given.get("--at", ""), nowMs, zone) : nowMs - spanMs;
-        if (fromMs < 0) throw grammar.misused("--at is a time such as 03:00, -8h, 2026-11-01 or 2026-11-01T03:00");
-        if (fromMs >= nowMs) throw grammar.misused("--at is still to come");
+        if (fromMs < 0) throw grammar.misused("--at must be a time such as 03:00, -8h, 2026-11-01 or 2026-11-01T03:00");
+        if (fromMs >= nowMs) throw grammar.misused("--at is in the future");
         long toMs = Math.min(nowMs, fromMs + spanMs);
         int lines = given.integer("--lines", LINES, 1);
         Measured of = given.has("--topic") ? Measured.topic(given.get("--topic", ""))
@@ -130,18 +131,18 @@ public final class HistoryCommand {
             if (Files.isReadable(file)) return Path.of(each);
             if (Files.notExists(file) || Files.isRegularFile(Path.of(each))) continue;
             throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to read " + file)
-                    .hint("as its owner", "the same command after sudo");
+                    .hint("as its owner", "run the same command with sudo");
         }
         throw Failure.of(Exit.NOT_FOUND, "M-2060 NO_HISTORY", "there is no " + NodeHistory.FILE + " in "
-                        + String.join(", ", places) + ": a node with a console begins it ten seconds after its start")
-                .hint("other data", "add -c server.properties, or --data DIR")
-                .hint("from elsewhere", "the page History of the node's console");
+                + String.join(", ", places) + ": a node with a web console creates it ten seconds after it starts")
+                .hint("another node", "add -c server.properties, or --data DIR")
+                .hint("from elsewhere", "open the History page of the node's web console");
     }
 
     private Failure nothing(Measured of, Path data, long fromMs, long toMs) {
-        return Failure.of(Exit.NOT_FOUND, "M-2060 NO_HISTORY", "the node of " + data + " remembers nothing of "
-                        + name(of) + " from " + text(fromMs) + " to " + text(toMs) + " " + zone())
-                .hint("all it has", "moldau history --for 31d");
+        return Failure.of(Exit.NOT_FOUND, "M-2060 NO_HISTORY", "the node in " + data + " has no history of " + name(of)
+                + " from " + text(fromMs) + " to " + text(toMs) + " " + zone())
+                .hint("show everything", "moldau history --for 31d");
     }
 
     private static String name(Measured of) {
@@ -161,8 +162,8 @@ public final class HistoryCommand {
             }
             return;
         }
-        out.println("What the node of " + data + " saw, in steps of " + Durations.text(course.stepMs())
-                .replaceAll(" 0 \\w+$", "") + ": rates are means, the rest is the worst; - was not measured.\n");
+        out.println("History of the node in " + data + ", in steps of " + Durations.text(course.stepMs()) .replaceAll(
+                " 0 \\w+$", "") + ". Rates are averages, other values are the worst, and - means not measured.\n");
         Table table = table("FROM (" + zone() + ")", of.kind());
         for (HistorySample each : course.samples()) row(table, text(each.atMs()), each, of);
         table.print(out);

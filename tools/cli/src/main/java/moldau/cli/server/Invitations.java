@@ -159,7 +159,7 @@ final class Invitations implements AutoCloseable {
                 Welcome welcome = welcome(in, from, host);
                 out.writeBoolean(true);
                 welcome.write(out);
-                said.accept(from + " has its certificate");
+                said.accept(from + " has received its certificate");
             } catch (Refusal e) {
                 out.writeBoolean(false);
                 out.writeUTF(e.getMessage());
@@ -174,18 +174,18 @@ final class Invitations implements AutoCloseable {
     }
 
     private Welcome welcome(DataInputStream in, String from, Host host) throws IOException, Refusal {
-        if (!in.readUTF().equals(GREETING)) throw new Refusal("this node does not understand the other's release");
+        if (!in.readUTF().equals(GREETING)) throw new Refusal("the two nodes run incompatible versions");
         var secret = new byte[in.readUnsignedByte()];
         in.readFully(secret);
         String address = in.readUTF();
         var key = new byte[in.readUnsignedShort()];
         in.readFully(key);
-        if (!address.matches(HOST)) throw new Refusal("the address it gives is no name of a machine");
+        if (!address.matches(HOST)) throw new Refusal("the address that the new node gave is not a valid host name");
         PublicKey theirs;
         try {
             theirs = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key));
         } catch (GeneralSecurityException e) {
-            throw new Refusal("the key is none");
+            throw new Refusal("the public key is invalid");
         }
         use(secret, from);
         return host.apply(List.of(address, from), theirs);
@@ -194,10 +194,10 @@ final class Invitations implements AutoCloseable {
     private synchronized void use(byte[] secret, String from) throws Refusal {
         Ticket found = null;
         for (Ticket each : tickets) if (MessageDigest.isEqual(each.token.secret(), secret)) found = each;
-        if (found == null) throw new Refusal("the token is not of an invitation that was made here");
-        if (found.usedBy != null) throw new Refusal("the token was used before, by " + found.usedBy);
+        if (found == null) throw new Refusal("the join token was not created on this node");
+        if (found.usedBy != null) throw new Refusal("the join token was already used by " + found.usedBy);
         if (!clock.instant().isBefore(found.token.ends())) {
-            throw new Refusal("the token ended at " + found.token.ends());
+            throw new Refusal("the join token expired at " + found.token.ends());
         }
         found.usedBy = from;
     }

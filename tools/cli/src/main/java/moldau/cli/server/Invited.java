@@ -32,8 +32,9 @@ final class Invited {
     Invited(String at) {
         int colon = at.lastIndexOf(':');
         if (colon < 1 || !at.substring(colon + 1).matches("[0-9]{1,5}")) {
-            throw Failure.usage("--secure --join takes the address that an invitation says, not '" + at + "'")
-                    .hint("invite at the first node", ANOTHER);
+            throw Failure.usage("--secure --join needs the address that `moldau server invite` prints, not '" + at
+                    + "'")
+                    .hint("on the first node", ANOTHER);
         }
         this.host = at.substring(0, colon);
         this.port = Integer.parseInt(at.substring(colon + 1));
@@ -47,7 +48,7 @@ final class Invited {
     /// @param listen where this node will listen; empty for its address on the way to the other
     Accepted come(JoinToken token, String listen, KeyPair keys) {
         if (!Instant.now().isBefore(token.ends())) {
-            throw refused("the token ended at " + token.ends());
+            throw refused("the join token expired at " + token.ends());
         }
         try (var plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), WAIT_MS_MAX);
@@ -58,10 +59,11 @@ final class Invited {
                 return new Accepted(ask(socket, token, address, keys), address);
             }
         } catch (SSLException e) {
-            throw refused("who listens at " + host + ":" + port + " is not of the cluster that the token is for");
+            throw refused("the node at " + host + ":" + port
+                    + " does not belong to the cluster that the join token is for");
         } catch (IOException e) {
-            throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", "nobody invites at " + host + ":" + port
-                    + ": an invitation ends with its time or when it is used").hint("another", ANOTHER);
+            throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", "no invitation is open at " + host + ":" + port
+                    + ": it may have expired or been used").hint("another", ANOTHER);
         }
     }
 
@@ -81,7 +83,7 @@ final class Invited {
     }
 
     private static Failure refused(String why) {
-        return Failure.of(Exit.DENIED, REFUSED, why).hint("another invitation", ANOTHER);
+        return Failure.of(Exit.DENIED, REFUSED, why).hint("create another", ANOTHER);
     }
 
     private static SSLContext context(JoinToken token) {
@@ -100,7 +102,7 @@ final class Invited {
         public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
             X509Certificate authority = chain[chain.length - 1];
             if (chain.length != 2 || !MessageDigest.isEqual(JoinToken.print(authority), print)) {
-                throw new CertificateException("another authority");
+                throw new CertificateException("the certificate is from another CA");
             }
             try {
                 chain[0].verify(authority.getPublicKey());
@@ -112,7 +114,7 @@ final class Invited {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-            throw new CertificateException("nobody comes here");
+            throw new CertificateException("client certificates are not accepted");
         }
 
         @Override

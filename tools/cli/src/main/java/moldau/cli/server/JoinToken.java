@@ -71,9 +71,9 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
             text = Objects.requireNonNullElse(Lines.read(terminal.in()), "");
         }
         return read(text).orElseThrow(() -> Failure.usage(text.isBlank()
-                ? "expected a token as the first line of the input, or --token-file"
-                : "this is no token of an invitation")
-                .hint("invite at the first node", "moldau server invite"));
+                ? "expected a join token in the first line of standard input, or --token-file"
+                : "this is not a valid join token")
+                .hint("on the first node", "moldau server invite"));
     }
 
     /// To be pasted: whoever has it becomes a node.

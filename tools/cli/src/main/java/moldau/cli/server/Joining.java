@@ -80,7 +80,7 @@ final class Joining {
     private int port(String host) {
         if (!given.has("--port")) return NewNode.freePorts(host, PORT);
         long port = given.number("--port", PORT);
-        if (port < 1 || port > 65_534) throw given.grammar().misused("--port is 1 to 65534");
+        if (port < 1 || port > 65_534) throw given.grammar().misused("--port must be between 1 and 65534");
         return (int) port;
     }
 
@@ -94,7 +94,8 @@ final class Joining {
             return socket.getLocalAddress().getHostAddress();
         } catch (IOException | NumberFormatException e) {
             throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", first + ": " + e.getMessage())
-                    .hint("the address is of", "a node that runs, as its `Kafka` line says");
+                    .hint("use the address of",
+                            "a running node, as shown in the `Kafka` line that it prints at startup");
         }
     }
 }

@@ -20,10 +20,12 @@ final class NodeOptions {
 
     static Grammar grammar(String usage) {
         return new Grammar(usage)
-                .value("-c,--config", "FILE", "the node's settings, a server.properties; -c may be left off")
-                .value("--set,--override", "key=value", "a setting that beats the file")
-                .value("--port", "port", "of a node without a file; its controller has the next one")
-                .flag("-h,--help", "this");
+                .value("-c,--config", "FILE",
+                        "the node's configuration file (server.properties); -c itself is optional")
+                .value("--set,--override", "key=value", "override a setting of the file; can be repeated")
+                .value("--port", "port",
+                        "the Kafka port of a node without a configuration file; its controller uses the next port")
+                .withHelp();
     }
 
     /// Whether this is the node that was told nothing.
@@ -48,8 +50,8 @@ final class NodeOptions {
     /// For a node that has settings of its own.
     static void refusePort(Arguments given) {
         if (!given.has("--port")) return;
-        throw given.grammar().misused("--port is for a node without settings of its own;"
-                + " with them its listeners count: --set listeners=...");
+        throw given.grammar().misused(
+                "--port applies only to a node without a configuration file; with a file, use --set listeners=...");
     }
 
     /// @param file null for the development node, unless variables say otherwise
@@ -72,7 +74,7 @@ final class NodeOptions {
 
     private static Map<String, String> atPort(Arguments given) {
         long port = given.number("--port", 0);
-        if (port < 0 || port > 65534) throw given.grammar().misused("--port is 0 to 65534");
+        if (port < 0 || port > 65534) throw given.grammar().misused("--port must be between 0 and 65534");
         long next = port == 0 ? 0 : port + 1;
         return Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + next,
@@ -83,7 +85,7 @@ final class NodeOptions {
     static Failure wrong(List<String> complaints, String file) {
         Failure failure = Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS",
                 complaints.size() == 1 ? complaints.getFirst()
-                        : complaints.size() + " settings cannot be used");
+                        : complaints.size() + " settings are invalid");
         if (complaints.size() > 1) {
             for (int i = 0; i < complaints.size(); i++) {
                 failure.hint(Integer.toString(i + 1), complaints.get(i));

@@ -29,8 +29,9 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         List<String> controllers = controllers(quorum);
         if (controllers.isEmpty()) {
             throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN",
-                    cluster.address() + " does not say where its controllers are")
-                    .hint("name them", "controller.quorum.bootstrap.servers in a server.properties, and start with -c");
+                    cluster.address() + " does not report the addresses of its controllers")
+                    .hint("name them", "set controller.quorum.bootstrap.servers in a server.properties, and start with"
+                            + " -c");
         }
         var voters = quorum.partition().currentVoters();
         boolean votes = voters.size() < VOTERS && voters.stream().noneMatch(each -> each.replicaDirectoryId().isZero());

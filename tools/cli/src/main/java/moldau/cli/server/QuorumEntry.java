@@ -56,12 +56,13 @@ final class QuorumEntry {
                     enter(cluster);
                     return;
                 } catch (Refused | Unreachable | Failure e) {
-                    if (tries % TRIES_A_WARNING == 0) LOG.warn("This node does not vote yet: {}", e.getMessage());
+                    if (tries % TRIES_A_WARNING == 0) LOG.warn("This node is not a voter yet: {}", e.getMessage());
                 }
                 Thread.sleep(PAUSE);
             }
         } catch (IOException e) {
-            LOG.warn("This node votes, and will ask again at each start until {} is deleted: {}", wish, e.toString());
+            LOG.warn("This node is a voter, but will ask to become one at each start until {} is deleted: {}", wish,
+                    e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

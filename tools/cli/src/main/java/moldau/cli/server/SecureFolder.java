@@ -19,8 +19,8 @@ final class SecureFolder {
     /// @throws Failure if there is none
     SecureFolder() {
         if (Files.exists(file("server.properties"))) return;
-        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "there is no secure node in this folder")
-                .hint("make one", "moldau --secure --listen HOST");
+        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "there is no secure node in this directory")
+                .hint("create one", "moldau --secure --listen HOST");
     }
 
     Path file(String name) {

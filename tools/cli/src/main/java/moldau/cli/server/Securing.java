@@ -75,7 +75,7 @@ final class Securing {
             return file.toString();
         }
         String host = given.get("--listen", "127.0.0.1");
-        if (host.indexOf(':') >= 0) throw given.grammar().misused("--secure takes a name or an IPv4 address so far");
+        if (host.indexOf(':') >= 0) throw given.grammar().misused("--secure needs a host name or an IPv4 address");
         int port = port(host);
         password = NewUser.randomPassword();
         SecretFile.folder(folder);
@@ -88,11 +88,11 @@ final class Securing {
 
     private int port(String host) {
         int port = given.has("--port") ? given.integer("--port", PORT) : NewNode.freePorts(host, PORT);
-        if (port < 1 || port > 65_000) throw given.grammar().misused("--port is 1 to 65000");
+        if (port < 1 || port > 65_000) throw given.grammar().misused("--port must be between 1 and 65000");
         // Before anything is made that would keep the port.
         if (NewNode.freePorts(host, port) != port) {
-            throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "somebody listens at " + host + ":" + port
-                    + " or at the port after it").hint("another", "--port " + NewNode.freePorts(host, port));
+            throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "the address " + host + ":" + port
+                    + " or the next port is already in use").hint("another", "--port " + NewNode.freePorts(host, port));
         }
         return port;
     }

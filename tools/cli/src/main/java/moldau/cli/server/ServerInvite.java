@@ -41,14 +41,14 @@ public final class ServerInvite {
     private ServerInvite() {
         if (!folder.hasAuthority()) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE",
-                    folder.file("ca.key") + " is not here: the first node has it")
+                    folder.file("ca.key") + " is missing here: only the first node has it")
                     .hint("invite there", "or copy the file to this node");
         }
         this.node = folder.settings();
         NodeFile running = NodeFile.read(node.getOrDefault("log.dirs", ""));
         if (running == null || running.process() == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
-                    "the node of this folder does not run: nobody could join")
+                    "the node in this directory is not running, so no other node could join")
                     .hint("start it", "moldau --secure");
         }
         this.authority = folder.authority();
@@ -57,11 +57,12 @@ public final class ServerInvite {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = new Grammar(USAGE)
-                .value("-n,--nodes", "nodes", "how many may come, 1 by default; each has a token of its own")
-                .value("--minutes", "minutes", "how long the tokens are good, " + MINUTES + " by default")
-                .value("--port", "port", "where to wait for them; else the first free one after the node's")
-                .value("--out", "file", "write the tokens there, a line each, and do not show them")
-                .flag("-h,--help", "this")
+                .value("-n,--nodes", "nodes", "the number of nodes that may join, each with its own token (default: 1)")
+                .value("--minutes", "minutes", "how long the tokens are valid (default: " + MINUTES + ")")
+                .value("--port", "port",
+                        "the port on which to wait for the new nodes (default: the first free port after the node's)")
+                .value("--out", "file", "write the tokens to this file, one per line, instead of printing them")
+                .withHelp()
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());
@@ -69,8 +70,8 @@ public final class ServerInvite {
         }
         int nodes = given.integer("--nodes", 1, 1);
         int minutes = given.integer("--minutes", MINUTES, 1);
-        if (nodes > NODES_MAX) throw given.grammar().misused("--nodes is at most " + NODES_MAX);
-        if (minutes > MINUTES_MAX) throw given.grammar().misused("--minutes is at most " + MINUTES_MAX);
+        if (nodes > NODES_MAX) throw given.grammar().misused("--nodes must be at most " + NODES_MAX);
+        if (minutes > MINUTES_MAX) throw given.grammar().misused("--minutes must be at most " + MINUTES_MAX);
         return new ServerInvite().invite(terminal, given, nodes, Duration.ofMinutes(minutes));
     }
 
@@ -83,15 +84,15 @@ public final class ServerInvite {
             var tokens = new StringBuilder();
             for (int i = 0; i < nodes; i++) tokens.append(invitations.invite(life).reveal()).append('\n');
             PrintStream out = terminal.out();
-            out.println("On " + (nodes == 1 ? "the next machine" : "each machine") + ", within " + life.toMinutes()
-                    + " minutes:");
+            out.println("Run this on " + (nodes == 1 ? "the next machine"
+                    : "each machine") + " within " + life.toMinutes() + " minutes:");
             out.println("  moldau --secure --join " + host + ":" + port);
             if (given.has("--out")) {
                 SecretFile.write(Path.of(given.get("--out", "")), tokens.toString());
-                out.println("It asks for a token: " + (nodes == 1 ? "the line" : "one of the lines") + " of "
+                out.println("When it asks for a token, enter " + (nodes == 1 ? "the line" : "one of the lines") + " of "
                         + given.get("--out", ""));
             } else {
-                out.println("It asks for a token" + (nodes == 1 ? ":" : ", each for one of these:"));
+                out.println("It asks for a token" + (nodes == 1 ? ":" : ". Use a different one on each machine:"));
                 tokens.toString().lines().forEach(each -> out.println("  " + each));
             }
             out.flush();

@@ -31,16 +31,17 @@ public final class ServerRenew {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, new Grammar(USAGE)
-                .value("--host", "name", "a further name or IPv4 address that it is good for; may be repeated")
-                .value("--join", "host:port", "on a node without ca.key: where `moldau server invite` says")
-                .value("--token-file", "file", "the token of that invitation, which is asked for else")
-                .flag("-h,--help", "this"), words);
+                .value("--host", "name", "another host name or IPv4 address for the certificate; can be repeated")
+                .value("--join", "host:port",
+                        "on a node without ca.key: the address that `moldau server invite` prints")
+                .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
+                .withHelp(), words);
         if (given == null) return Exit.OK;
         given.require("--token-file", "--join");
         given.exclude("--host", "--join");
         for (String each : given.all("--host")) {
             if (!each.matches(Invitations.HOST)) throw given.grammar().misused("'" + each
-                    + "' is no name of a machine");
+                    + "' is not a valid host name");
         }
         var renewal = new ServerRenew();
         try {
@@ -54,9 +55,9 @@ public final class ServerRenew {
     private String issued(Arguments given) throws GeneralSecurityException {
         if (!folder.hasAuthority()) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", folder.file("ca.key")
-                    + " is not here: the first node has it, and issues certificates")
+                    + " is missing here: the first node has it and issues the certificates")
                     .hint("there", "moldau server invite")
-                    .hint("then here", "moldau server renew --join HOST:PORT, with the address that it says");
+                    .hint("then here", "moldau server renew --join HOST:PORT, with the address that it prints");
         }
         var hosts = new ArrayList<>(hosts(old));
         hosts.addAll(given.all("--host"));
@@ -67,7 +68,8 @@ public final class ServerRenew {
     private String invited(Terminal terminal, Arguments given) throws GeneralSecurityException {
         JoinToken token = JoinToken.asked(terminal, given);
         if (!MessageDigest.isEqual(token.authority(), JoinToken.print(folder.certificate("ca.pem")))) {
-            throw Failure.of(Exit.DENIED, "M-2027 NOT_INVITED", "the token is of another cluster than this node");
+            throw Failure.of(Exit.DENIED, "M-2027 NOT_INVITED",
+                    "the join token belongs to a different cluster than this node");
         }
         // The first name is the one that the node listens at.
         return new Invited(given.get("--join", "")).come(token, hosts(old).getFirst(), keys).welcome().certificate();
@@ -76,10 +78,10 @@ public final class ServerRenew {
     private void install(Terminal terminal, String certificate) throws GeneralSecurityException {
         X509Certificate made = Authority.certificate(certificate);
         SecretFile.write(folder.file("node.pem"), Authority.keyPem(keys) + certificate);
-        terminal.out().println(folder.file("node.pem") + " is new, for " + String.join(", ", hosts(made))
-                + "; a node that runs uses it within ten seconds");
+        terminal.out().println(folder.file("node.pem") + " was renewed for " + String.join(", ", hosts(made))
+                + "; a running node loads it within ten seconds");
         X509Certificate authority = folder.certificate("ca.pem");
-        terminal.out().println("  it ends on " + end(made) + ", its authority on " + end(authority));
+        terminal.out().println("  it expires on " + end(made) + ", and its CA on " + end(authority));
     }
 
     private static LocalDate end(X509Certificate certificate) {
@@ -88,7 +90,7 @@ public final class ServerRenew {
 
     private static List<String> hosts(X509Certificate certificate) throws GeneralSecurityException {
         var names = certificate.getSubjectAlternativeNames();
-        if (names == null) throw new GeneralSecurityException("node.pem is for no host");
+        if (names == null) throw new GeneralSecurityException("node.pem names no host");
         return names.stream().map(each -> String.valueOf(each.get(1))).toList();
     }
 }

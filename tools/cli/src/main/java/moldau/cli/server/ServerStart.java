@@ -40,13 +40,14 @@ public final class ServerStart {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = NodeOptions.grammar(USAGE)
-                .value("--listen", "host", "found a cluster that other machines can join, in ./" + NodeFolders.JOINED)
-                .flag("--secure", "let in only who has a password, by TLS; the first user is made in ./"
+                .value("--listen", "host", "create a cluster that other machines can join at this address; its files"
+                        + " go to ./" + NodeFolders.JOINED)
+                .flag("--secure", "require TLS and a password; creates a CA and the user admin in ./"
                         + NodeFolders.SECURE)
-                .value("--join", "host:port", "join the cluster of that node; the same again starts it again;"
-                        + " with --secure where `moldau server invite` says")
-                .value("--token-file", "file", "the token of that invitation, which is asked for else")
-                .flag("--format", "format empty directories for the cluster that the variable CLUSTER_ID names")
+                .value("--join", "host:port", "join the cluster of this node, or restart after joining; with --secure,"
+                        + " use the address that `moldau server invite` prints")
+                .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
+                .flag("--format", "format empty log directories with the cluster id in the variable CLUSTER_ID")
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());
@@ -72,7 +73,7 @@ public final class ServerStart {
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
         RuntimeException why = server.node().broken().join();
-        throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node cannot go on: " + why.getMessage());
+        throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node failed: " + why.getMessage());
     }
 
     /// What would have to be passed over is not taken.
@@ -81,7 +82,8 @@ public final class ServerStart {
         given.require("--token-file", "--join");
         if (NodeOptions.file(given) == null) return;
         for (String each : List.of("--secure", "--listen", "--join")) {
-            if (given.has(each)) throw given.grammar().misused(each + " makes the node's settings: it takes no file");
+            if (given.has(each)) throw given.grammar().misused(each
+                    + " generates the node's settings, so it takes no file");
         }
         NodeOptions.refusePort(given);
     }
@@ -92,8 +94,8 @@ public final class ServerStart {
         boolean isSame = given.get("--listen", at.host()).equals(at.host())
                 && given.number("--port", at.port()) == at.port();
         if (isSame) return;
-        terminal.err().println("warning --listen and --port count only when a node is made: this one listens at " + at
-                + ", as " + file + " says");
+        terminal.err().println("warning --listen and --port apply only when a node is created: this node listens at "
+                + at + ", as set in " + file);
     }
 
     private static void log(Map<String, String> environment, boolean isQuiet, NodeSettings settings) {
@@ -135,16 +137,16 @@ public final class ServerStart {
         String dirs = String.join(",", settings.logDirs());
         return switch (e) {
             case NetworkFault fault -> Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", fault.getMessage())
-                    .hint("is it ours?", "moldau server status")
+                    .hint("check for a node", "moldau server status")
                     .hint("stop it", "moldau server stop")
                     .hint("another port", "moldau server start --port 19092");
             case DiskFault fault when fault.kind() == DiskFault.Kind.LOCKED ->
                     Failure.of(Exit.FAILED, "M-2006 DIRECTORY_IN_USE", fault.getMessage())
-                            .hint("is it ours?", "moldau server status")
+                            .hint("check for a node", "moldau server status")
                             .hint("stop it", "moldau server stop")
-                            .hint("other data", "moldau server start --set log.dirs=other-data");
+                            .hint("another node", "moldau server start --set log.dirs=other-data");
             case DiskFault fault -> Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", fault.getMessage())
-                    .hint("look at", dirs);
+                    .hint("check", dirs);
             case SettingsRefused refused -> NodeOptions.wrong(refused.complaints(), file);
             case EndpointRefused refused -> explained(refused);
             case DirectoryRefused refused -> Failure.of(Exit.FAILED, "M-2008 DIRECTORY_REFUSED",

@@ -22,7 +22,7 @@ public final class ServerStatus {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = NodeOptions.grammar(USAGE)
-                .choice("-o,--output", "json", "a line of JSON")
+                .choice("-o,--output", "json", "print the result as one line of JSON")
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());
@@ -31,8 +31,8 @@ public final class ServerStatus {
         NodeSettings settings = NodeOptions.read(given, terminal.environment());
         NodeFile file = ServerStop.running(given, settings);
         if (!answers(file.address())) {
-            throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", "process " + file.pid()
-                    + " runs, but nobody answers at " + file.address());
+            throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE",
+                    "process " + file.pid() + " is running, but does not answer at " + file.address());
         }
         String data = Path.of(settings.metadataLogDir()).toAbsolutePath().toString();
         long seconds = Math.max(0, System.currentTimeMillis() - file.startedMs()) / 1000;

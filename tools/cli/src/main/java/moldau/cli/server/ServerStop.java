@@ -20,7 +20,7 @@ public final class ServerStop {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = NodeOptions.grammar(USAGE)
-                .value("--timeout", "seconds", "how long to wait for its end, 120 by default")
+                .value("--timeout", "seconds", "how long to wait for the shutdown (default: 120)")
                 .read(words);
         if (given.has("--help")) {
             terminal.out().print(given.grammar().help());
@@ -37,7 +37,7 @@ public final class ServerStop {
             process.onExit().get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw Failure.of(Exit.FAILED, "M-2009 STILL_RUNNING",
-                    "the node, process " + process.pid() + ", did not end in " + seconds + " s")
+                    "the node, process " + process.pid() + ", did not stop within " + seconds + " s")
                     .hint("by force", "kill -9 " + process.pid() + "   (the next start recovers)");
         } catch (InterruptedException | ExecutionException e) {
             throw new IllegalStateException("waiting for process " + process.pid(), e);
@@ -53,22 +53,23 @@ public final class ServerStop {
     static NodeFile running(Arguments given, NodeSettings settings) {
         NodeFile file = NodeFile.read(settings.metadataLogDir());
         if (file == null && NodeFile.isHidden(settings.metadataLogDir())) {
-            throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to see whether a node runs"
-                    + " on the data in " + settings.metadataLogDir()).hint("as their owner",
-                            "the same command after sudo");
+            throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to check whether a node is"
+                    + " using the data in " + settings.metadataLogDir()).hint("as its owner",
+                            "run the same command with sudo");
         }
         if (file == null || file.process() == null) throw notRunning(settings);
         if (!given.has("--port") || file.listensAt(given.number("--port", 0))) return file;
-        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "the node that runs on the data in "
-                + settings.metadataLogDir() + " is at " + file.address() + ", not at port " + given.get("--port", ""))
-                .hint("that one", "leave --port off")
+        throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "the node that uses the data in "
+                + settings.metadataLogDir() + " listens at " + file.address() + ", not at port " + given.get("--port",
+                ""))
+                .hint("that one", "omit --port")
                 .hint("another", "add -c server.properties, or --set log.dirs=...");
     }
 
     static Failure notRunning(NodeSettings settings) {
         return Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
-                "no node runs on the data in " + settings.metadataLogDir())
+                "no running node uses the data in " + settings.metadataLogDir())
                 .hint("start it", "moldau")
-                .hint("other data", "add -c server.properties, or --set log.dirs=...");
+                .hint("another node", "add -c server.properties, or --set log.dirs=...");
     }
 }

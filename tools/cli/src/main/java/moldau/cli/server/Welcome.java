@@ -35,7 +35,7 @@ record Welcome(String authority, String certificate, String brokers, Map<String,
         String user = in.readUTF();
         var shared = new TreeMap<String, String>();
         int count = in.readInt();
-        if (count < 0 || count > SETTINGS_MAX) throw new IOException("the answer is damaged");
+        if (count < 0 || count > SETTINGS_MAX) throw new IOException("the response is malformed");
         for (int i = 0; i < count; i++) shared.put(in.readUTF(), in.readUTF());
         return new Welcome(authority, certificate, brokers, shared, user);
     }

@@ -15,12 +15,12 @@ public final class ClientSettings {
     private static final List<SettingTable> TABLES =
             List.of(ProducerSettings.TABLE, ConsumerSettings.TABLE, AdminSettings.TABLE);
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
-            "config.providers", "values are taken as they stand",
+            "config.providers", "values are used literally",
             "interceptor.classes", "no classes are loaded",
             "metric.reporters", "no classes are loaded",
-            "transactional.id", "it writes outside of transactions",
-            "transaction.two.phase.commit.enable", "it writes outside of transactions",
-            "group.remote.assignor", "the classic protocol assigns in the group");
+            "transactional.id", "it does not use transactions",
+            "transaction.two.phase.commit.enable", "it does not use transactions",
+            "group.remote.assignor", "it uses the classic protocol, which assigns partitions on the client");
 
     private ClientSettings() {}
 

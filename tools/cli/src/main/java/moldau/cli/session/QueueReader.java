@@ -63,7 +63,7 @@ public final class QueueReader implements AutoCloseable {
             if (!terminal.out().checkError()) verdicts.forEach(Runnable::run);
         }
         if (!worker.isDecided()) throw Failure.of(Exit.FAILED, "OUTPUT",
-                "the output is closed: what was not written comes again");
+                "the output was closed; records that were not printed will be delivered again");
         worker.commitLater();
         warn();
         if (taken.isEmpty()) Output.endIfUnread();
@@ -78,7 +78,7 @@ public final class QueueReader implements AutoCloseable {
     private void warn() {
         for (ShareWorker.Outcome each = worker.nextOutcome(); each != null; each = worker.nextOutcome()) {
             if (each.failure() == null || each.recordCount() == 0) continue;
-            terminal.err().println("% " + each.recordCount() + " printed records may come again: "
+            terminal.err().println("% " + each.recordCount() + " printed records may be delivered again: "
                     + each.failure().getMessage());
         }
     }

@@ -21,7 +21,8 @@ public final class RegistryOption {
     private RegistryOption() {}
 
     public static Grammar addTo(Grammar grammar) {
-        return grammar.value(NAME, "url", "a schema registry; else " + VARIABLE + " says it, or it is the cluster's");
+        return grammar.connection(NAME, "url",
+                "the schema registry (default: " + VARIABLE + ", or the cluster's built-in registry)");
     }
 
     /// Asks nobody yet.
@@ -44,8 +45,8 @@ public final class RegistryOption {
             default -> error.code() == RegistryError.TIMED_OUT ? Exit.NOT_REACHABLE : Exit.FAILED;
         };
         Failure failure = Failure.of(exit, "M-2060 SCHEMA_REGISTRY", Printable.escape(error.getMessage()));
-        if (exit == Exit.NOT_FOUND) return failure.hint("what there is", "moldau schema ls");
+        if (exit == Exit.NOT_FOUND) return failure.hint("list them", "moldau schema ls");
         return exit != Exit.DENIED ? failure
-                : failure.hint("by the rights for your own topics", NAME + " https://USER:PASSWORD@HOST:9080");
+                : failure.hint("to use your topic permissions", NAME + " https://USER:PASSWORD@HOST:9080");
     }
 }

@@ -33,11 +33,11 @@ public final class Session {
     /// The options that all such commands have.
     public static Grammar grammar(String usage) {
         return new Grammar(usage)
-                .value("-b,--brokers,--bootstrap-server", "host:port,...",
-                        "where the cluster is; else MOLDAU_BROKERS says it, or the node that runs here")
-                .value("--command-config", "file", "settings of the connection")
-                .value("-X", "key=value", "one such setting; may be repeated")
-                .flag("-h,--help", "this");
+                .connection("-b,--brokers,--bootstrap-server", "host:port,...",
+                        "the brokers to connect to (default: MOLDAU_BROKERS, or the node in this directory)")
+                .connection("--command-config", "file", "a properties file with client settings, such as TLS and SASL")
+                .connection("-X", "key=value", "a client setting; can be repeated")
+                .withHelp();
     }
 
     /// Reads the words; prints the help if it is asked for.
@@ -87,7 +87,7 @@ public final class Session {
     static Failure unreachable(Unreachable e) {
         return Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", e.getMessage())
                 .hint("start a node", "moldau")
-                .hint("elsewhere", "add -b host:port");
+                .hint("elsewhere", "add -b host:port to use another cluster");
     }
 
     /// What `--command-config`, `-X` and `-b` say together; `bootstrap.servers` is empty if nobody names a broker.
@@ -119,7 +119,7 @@ public final class Session {
         boolean isSame = typed.equals(value) || key.equals("acks")
                 && Set.of("all", "-1").containsAll(List.of(typed, value));
         if (!isSame) {
-            throw given.grammar().misused("-X says " + key + "=" + typed + ", and " + option + " says " + value);
+            throw given.grammar().misused("-X sets " + key + "=" + typed + ", but " + option + " sets " + value);
         }
         chosen.put(key, value);
     }
@@ -168,7 +168,7 @@ public final class Session {
         if (given.has("--yes")) return true;
         terminal.out().println(plan);
         if (!terminal.inIsPerson()) {
-            throw Failure.usage("nobody to ask: add --yes if you mean it");
+            throw Failure.usage("cannot ask for confirmation without a terminal: add --yes");
         }
         terminal.out().print("go on? [y/N] ");
         terminal.out().flush();

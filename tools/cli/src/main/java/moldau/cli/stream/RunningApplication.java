@@ -43,8 +43,8 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
         RunningApplication found = groups.containsKey(id)
                 ? of(cluster.admin().groups(), id, groups, topics(cluster)) : null;
         if (found != null) return found;
-        String what = groups.containsKey(id) ? "group '" + id + "' is no Streams application"
-                : "no application '" + id + "' at " + cluster.address();
+        String what = groups.containsKey(id) ? "group '" + id + "' is not a Streams application"
+                : "application '" + id + "' does not exist at " + cluster.address();
         throw Failure.of(Exit.NOT_FOUND, "M-1069 GROUP_ID_NOT_FOUND", what)
                 .hint("all applications", "moldau stream ls");
     }

@@ -23,8 +23,8 @@ final class StreamDescribe {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau stream describe NAME [--tasks] [-o json]")
-                .flag("-t,--tasks", "each task, who runs it and how far it is")
-                .choice("-o,--output", "json", "a line of JSON for each task"), words);
+                .flag("-t,--tasks", "show each task, with its instance and progress")
+                .choice("-o,--output", "json", "print one line of JSON for each task"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the id of an application");
         return Session.run(terminal, given, null, cluster -> {
@@ -65,7 +65,7 @@ final class StreamDescribe {
         Filling sum = new Filling(waiting.stream().mapToLong(each -> each.filling().left()).sum(),
                 waiting.stream().mapToLong(each -> each.filling().all()).sum());
         LongSummaryStatistics ms = waiting.stream().mapToLong(each -> each.filling().leftMs()).summaryStatistics();
-        terminal.out().println(String.format(Locale.ROOT, "restores: %d%% of the state of %d tasks, %,d of %,d"
+        terminal.out().println(String.format(Locale.ROOT, "restoring: %d%% of the state of %d tasks, %,d of %,d"
                 + " records are left", sum.percent(), waiting.size(), sum.left(), sum.all()));
         if (ms.getMin() != Filling.UNKNOWN) terminal.out().println("time left: " + TaskMove.time(ms.getMax()));
     }

@@ -15,7 +15,7 @@ final class StreamList {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau stream ls [-o json|name]")
-                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .choice("-o,--output", "json|name", "print one line of JSON for each entry, or only the names"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> list(terminal, given.get("-o", ""), cluster));
     }

@@ -17,15 +17,13 @@ import moldau.client.TopicPartition;
 /// `moldau stream reset NAME`: has an application begin anew. Its own topics are deleted, and its input is
 /// read from the first record again.
 final class StreamReset {
-    private static final String USAGE = """
-            moldau stream reset NAME [--yes]
-              deletes the topics that the application has for itself, and has it read its input from the start;
-              no instance may run, and each deletes its state directory: KafkaStreams.cleanUp()""";
+    private static final String USAGE = "moldau stream reset NAME [--yes]";
 
     private StreamReset() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar(USAGE).flag("-y,--yes", "do not ask"), words);
+        Arguments given = Session.read(terminal, Session.grammar(USAGE)
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the id of an application");
         return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name));
@@ -44,11 +42,11 @@ final class StreamReset {
         for (TopicPartition each : groups.committed(name).keySet()) {
             (application.topics().contains(each.topic()) ? own : inputs).add(each);
         }
-        for (String each : application.topics()) terminal.out().println("deletes topic " + each);
+        for (String each : application.topics()) terminal.out().println("This will delete topic " + each);
         for (String each : inputs.stream().map(TopicPartition::topic).distinct().toList()) {
-            terminal.out().println("reads topic " + each + " from the start");
+            terminal.out().println("This will rewind topic " + each + " to its start");
         }
-        if (!Session.isConfirmed(terminal, given, "has application " + name + " begin anew")) return Exit.FAILED;
+        if (!Session.isConfirmed(terminal, given, "This will reset application " + name + ".")) return Exit.FAILED;
         if (!own.isEmpty()) groups.deleteOffsets(name, own);
         Map<TopicPartition, Long> starts = new TreeMap<>(cluster.admin().offsets(inputs, Admin.EARLIEST));
         if (!starts.isEmpty()) groups.commit(name, starts);

@@ -10,21 +10,18 @@ import moldau.cli.terminal.Terminal;
 
 /// `moldau stream topology`: draws a program, and tells what its next version would lose.
 final class StreamTopology {
-    private static final String USAGE = """
-            moldau stream topology NAME|FILE [FILE]
-              draws an application that runs, or the text of Topology.describe() in a file; with a second
-              file, says which stores and topics that version would lose, and ends with 1 if any""";
+    private static final String USAGE = "moldau stream topology NAME|FILE [FILE]";
 
     private StreamTopology() {}
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(USAGE)
-                .flag("--mermaid", "in the notation of Mermaid, which many pages draw"), words);
+                .flag("--mermaid", "print a Mermaid diagram"), words);
         if (given == null) return Exit.OK;
         List<String> named = given.words();
-        if (named.isEmpty()) throw given.grammar().misused("needs an application or a file");
+        if (named.isEmpty()) throw given.grammar().misused("expected an application or a file");
         if (named.size() == 2 && given.has("--mermaid")) {
-            throw given.grammar().misused("--mermaid draws one version, and a second is compared, not drawn");
+            throw given.grammar().misused("--mermaid draws one topology and cannot be used with a second file");
         }
         TopologyText next = named.size() < 2 ? null : TopologyText.of(Path.of(named.get(1)));
         if (isFile(named.getFirst())) {
@@ -38,7 +35,7 @@ final class StreamTopology {
             if (next != null) return told(terminal, TopologyChange.between(running, next));
             draw(terminal, given, running.drawn());
             if (given.has("--mermaid")) return Exit.OK;
-            if (running.census().processes().isEmpty()) terminal.out().println("no instance runs");
+            if (running.census().processes().isEmpty()) terminal.out().println("no instance is running");
             if (!running.stores().isEmpty()) {
                 terminal.out().println("\nstores\n  " + String.join("\n  ", running.stores()));
             }

@@ -18,8 +18,8 @@ record TopologyChange(boolean loses, List<String> lines) {
             SortedSet<String> was = before.inputsOf(store);
             SortedSet<String> is = after.inputsOf(store);
             if (was.equals(is)) continue;
-            refilled.add("other  store " + store + ": has the same name, but comes from " + String.join(", ", is)
-                    + " and not from " + String.join(", ", was) + ": old and new content would mix");
+            refilled.add("other  store " + store + ": keeps its name, but now comes from " + String.join(", ", is)
+                    + " instead of " + String.join(", ", was) + ", so old and new content would mix");
         }
         return of("<application.id>", before.stores(), before.between(), after, refilled);
     }
@@ -33,18 +33,19 @@ record TopologyChange(boolean loses, List<String> lines) {
             TopologyText after, List<String> refilled) {
         List<String> lines = new ArrayList<>();
         for (String each : without(stores, after.stores())) {
-            lines.add("lost   store " + each + ": nobody reads topic " + id + "-" + each + "-changelog any more");
+            lines.add("lost   store " + each + ": its changelog topic " + id + "-" + each
+                    + "-changelog is no longer read");
         }
         for (String each : without(between, after.between())) {
-            lines.add("lost   topic " + id + "-" + each + ": what is in it and not yet read");
+            lines.add("lost   topic " + id + "-" + each + ": its unread records are lost");
         }
         lines.addAll(refilled);
         boolean loses = !lines.isEmpty();
-        for (String each : without(after.stores(), stores)) lines.add("new    store " + each + ": begins empty");
+        for (String each : without(after.stores(), stores)) lines.add("new    store " + each + ": starts empty");
         for (String each : without(after.between(), between)) lines.add("new    topic " + id + "-" + each);
         if (loses) {
-            lines.add("Names that are generated move when steps are added before them. Give stores and topics names"
-                    + " of your own to keep them: Materialized.as, Grouped.as, StreamJoined.as.");
+            lines.add("Generated names change when you add steps before them. To keep stores and topics, name them"
+                    + " with Materialized.as, Grouped.as and StreamJoined.as.");
         } else {
             lines.add("Nothing is lost.");
         }

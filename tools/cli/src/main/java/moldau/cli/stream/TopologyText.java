@@ -69,7 +69,7 @@ record TopologyText(List<Part> parts) {
             }
         }
         if (parts.isEmpty()) {
-            throw Failure.of(Exit.USAGE, "M-2042 NO_TOPOLOGY", from + " has no sub-topology in it")
+            throw Failure.of(Exit.USAGE, "M-2042 NO_TOPOLOGY", from + " contains no sub-topology")
                     .hint("write one", "Files.writeString(path, topology.describe().toString())");
         }
         return new TopologyText(parts);

@@ -43,7 +43,7 @@ public final class Failure extends RuntimeException {
     public static Failure unknownVerb(String command, String verb, List<String> known) {
         Failure failure = usage(verb.isEmpty()
                 ? command + " needs one of: " + String.join(", ", known)
-                : command + " has no '" + verb + "', but " + String.join(", ", known));
+                : command + " has no command '" + verb + "'; it has " + String.join(", ", known));
         String nearest = verb.isEmpty() ? "" : Spelling.to(verb, known);
         if (!nearest.isEmpty()) failure.hint("did you mean", command + " " + nearest);
         return failure.hint("all commands", "moldau help");

@@ -36,7 +36,7 @@ public final class Lines {
                 line.write(b);
             }
         } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input broke: " + e.getMessage());
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be read: " + e.getMessage());
         }
         return line.size() == 0 ? null : whole();
     }

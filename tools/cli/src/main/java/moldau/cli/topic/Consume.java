@@ -37,22 +37,24 @@ public final class Consume {
         Arguments given = Session.read(terminal, Decoding.addTo(Session.grammar("moldau consume TOPIC..."
                 + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition]"
                 + " [-g group | --share group] [-f format | -o json] [--decode] [--where condition]")
-                .flag("--from-beginning", "from the first record on")
-                .flag("--latest", "what comes from now on; this is the default")
+                .flag("--from-beginning", "start at the earliest offset")
+                .flag("--latest", "read only new records (default)")
                 .value("-o,--offset,--output", "offset|json",
-                        "start, end, 42, -10, +5, 100:200, :end, @-5m, @2026-11-01; or json lines")
-                .value("-n,--max", "count", "stop after so many records")
-                .flag("--exit", "stop at the end as it is now")
-                .flag("--follow", "wait for more at the end; the default, but for a range in several partitions")
-                .value("-p,--partition", "number", "only this partition")
-                .value("-g,--group", "group", "as a member of this group, from where it stopped")
-                .value("--share", "group", "as a worker of this share group: each record goes to one of them")
-                .value("-f,--format", "format", "such as '%t %p %o %k %v\\n'")
-                .flag("--committed", "leave out what transactions did not commit")), words);
+                        "where to read: start, end, 42, -10, +5, 100:200, :end, @-5m or @2026-11-01; the value json"
+                                + " prints one line of JSON for each record")
+                .value("-n,--max", "count", "stop after this many records")
+                .flag("--exit", "stop at the current end of the partitions")
+                .flag("--follow", "wait for new records at the end (default, except for a range in several partitions)")
+                .value("-p,--partition", "number", "use only this partition")
+                .value("-g,--group", "group", "join this consumer group, and continue at its committed offsets")
+                .value("--share", "group", "join this share group, which delivers each record to one of its members")
+                .value("-f,--format", "format", "the output format, such as '%t %p %o %k %v\\n'")
+                .flag("--committed", "read only committed records (isolation.level=read_committed)")), words);
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
-        if (given.has("--partition") && wanted.only() == null) throw given.grammar().misused("-p is of one topic");
+        if (given.has("--partition") && wanted.only() == null) throw given.grammar().misused(
+                "-p can be used with only one topic");
         if (given.has("--share")) ConsumeQueue.check(given, wanted, span(given));
         return Session.run(terminal, given, wanted.only(), cluster -> consume(terminal, given, cluster, wanted));
     }
@@ -80,14 +82,16 @@ public final class Consume {
         given.exclude("--exit", "--follow");
         given.exclude("--group", "--partition");
         Decoding.check(given);
-        if (starts(given) > 1) throw given.grammar().misused("there is more than one start");
+        if (starts(given) > 1) throw given.grammar().misused(
+                "give only one of --from-beginning, --latest and -o OFFSET");
         if (given.has("--format") && given.all("--output").contains("json")) {
-            throw given.grammar().misused("-f and -o json exclude each other");
+            throw given.grammar().misused("-f and -o json cannot be used together");
         }
         Span span = span(given);
         if (given.has("--group") && !span.equals(Span.BEGINNING) && !span.equals(Span.LATEST)) {
-            throw given.grammar().misused("a group goes on where it stopped: with -g, -o is start or end, for a group"
-                    + " that has no offsets yet").hint("to put it elsewhere", "moldau group reset --help");
+            throw given.grammar().misused("a group continues at its committed offsets: with -g, -o can only be start"
+                    + " or end, which applies if the group has no offsets yet")
+                    .hint("to move the group", "moldau group reset --help");
         }
         if (given.number("--max", 1) < 0) throw given.grammar().misused("--max is at least 0");
     }

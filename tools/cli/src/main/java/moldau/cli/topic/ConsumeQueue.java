@@ -27,11 +27,11 @@ final class ConsumeQueue {
         given.exclude("--share", "--group", "--partition");
         if (wanted.pattern() != null) throw given.grammar().misused("a share group reads topics by name only");
         if (!span.equals(Span.BEGINNING) && !span.equals(Span.LATEST)) {
-            throw given.grammar().misused("a share group goes on where it stopped")
-                    .hint("to put it elsewhere", "moldau group reset --help");
+            throw given.grammar().misused("a share group continues where it stopped, so it takes no offset")
+                    .hint("to move the group", "moldau group reset --help");
         }
         if (given.has("--committed")) {
-            throw given.grammar().misused("what a share group sees is a setting of the group").hint("to set it",
+            throw given.grammar().misused("the isolation level of a share group is a group setting").hint("to set it",
                     "kafka-configs.sh --alter --entity-type groups --entity-name " + given.get("--share", "")
                             + " --add-config share.isolation.level=read_committed");
         }
@@ -72,9 +72,9 @@ final class ConsumeQueue {
                     admin.offsets(fresh, moldau.client.Admin.EARLIEST)).values()) throw each;
         } catch (Refused refused) {
             if (refused.code() != Errors.NON_EMPTY_GROUP) throw refused;
-            throw Failure.usage("share group " + group + " has members, so its settings say where it begins with "
+            throw Failure.usage("share group " + group + " has members, so its settings decide where it starts reading "
                     + fresh)
-                    .hint("to join them", "leave out --from-beginning");
+                    .hint("to join them", "omit --from-beginning");
         }
     }
 }

@@ -38,14 +38,14 @@ final class Cutting {
         for (Format.Piece each : pieces) {
             char field = each.field();
             if (field != 0 && "kvpdh".indexOf(field) < 0) {
-                throw grammar.misused("%" + field + " cannot be written: -f reads %k %v %p %d %h here");
+                throw grammar.misused("%" + field + " is not supported: for produce, -f takes %k %v %p %d %h");
             }
             if (field == 'd' && !each.text().isEmpty() && !each.text().equals("iso")) {
                 throw grammar.misused("%d{" + each.text() + "} cannot be read: write %d or %d{iso}");
             }
-            if (field != 0 && !seen.add(field)) throw grammar.misused("%" + field + " stands there twice");
+            if (field != 0 && !seen.add(field)) throw grammar.misused("%" + field + " appears twice");
             if (field != 0 && before != 0) {
-                throw grammar.misused("nothing says where %" + before + " ends and %" + field + " begins");
+                throw grammar.misused("%" + before + " and %" + field + " need a separator between them");
             }
             before = field;
         }
@@ -83,11 +83,11 @@ final class Cutting {
                 }
             } catch (IllegalArgumentException | DateTimeException e) {
                 String what = piece.text().isEmpty() ? "%" + piece.field() : piece.text();
-                throw new Misfit("'" + utf8(found) + "' at column " + (from + 1) + " is no " + what);
+                throw new Misfit("'" + utf8(found) + "' at column " + (from + 1) + " is not a valid " + what);
             }
             from = end;
         }
-        if (from < text.length() - 1) throw new Misfit("what stands from column " + (from + 1) + " on is no field");
+        if (from < text.length() - 1) throw new Misfit("unexpected text at column " + (from + 1));
         return new Parts(partition, timestampMs, key, value, headers);
     }
 

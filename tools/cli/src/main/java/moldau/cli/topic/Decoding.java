@@ -42,8 +42,10 @@ final class Decoding {
 
     static Grammar addTo(Grammar grammar) {
         return RegistryOption.addTo(grammar
-                .flag("--decode", "Avro, Protobuf and JSON Schema by the registry, CBOR and MessagePack: as JSON")
-                .value("--where", "condition", "only records such as 'value.total > 100 and key = \"a\"'"));
+                .flag("--decode", "print Avro, Protobuf and JSON Schema records (using the registry), CBOR and"
+                        + " MessagePack as JSON")
+                .value("--where", "condition",
+                        "print only records that match, such as 'value.total > 100 and key = \"a\"'"));
     }
 
     static void check(Arguments given) {
@@ -70,8 +72,8 @@ final class Decoding {
         if (decoded instanceof Decoded.Unanswered it) throw it.why();
         if (decoded instanceof Decoded.Undecodable it && warnings < WARNINGS_MAX) {
             err.println("% the " + part + " at offset " + record.offset() + " of " + record.topic() + "-"
-                    + record.partition() + " stays as it is: " + Printable.escape(it.why())
-                    + (++warnings == WARNINGS_MAX ? " (of more nothing is said)" : ""));
+                    + record.partition() + " cannot be decoded and is printed unchanged: " + Printable.escape(it.why())
+                    + (++warnings == WARNINGS_MAX ? " (further errors are not shown)" : ""));
         }
         return decoded;
     }

@@ -22,11 +22,12 @@ import moldau.wire.batch.SchemaMark;
 record Encodings(RecordEncoder key, RecordEncoder value) {
     static Grammar addTo(Grammar grammar) {
         return RegistryOption.addTo(grammar
-                .flag("--encode", "values are JSON, and written by the latest schema of TOPIC-value")
-                .value("--schema", "subject[@version]", "the same by this schema, or by an id")
-                .value("--key-schema", "subject[@version]", "the same for keys")
-                .value("--message", "name", "of a value's Protobuf schema; the first by default")
-                .choice("--pack", "cbor|msgpack", "values are JSON, and written so"));
+                .flag("--encode", "read values as JSON, and serialize them with the latest schema of TOPIC-value")
+                .value("--schema", "subject[@version]", "like --encode, but with this subject or schema id")
+                .value("--key-schema", "subject[@version]", "like --schema, but for keys")
+                .value("--message", "name",
+                        "the Protobuf message type of the values (default: the first in the schema)")
+                .choice("--pack", "cbor|msgpack", "read values as JSON, and write them in this format"));
     }
 
     /// Asks the registry for the schemas, if any are named.

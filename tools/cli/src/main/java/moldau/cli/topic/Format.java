@@ -53,7 +53,7 @@ final class Format {
                 i++;
             } else if (c == '%') {
                 if (next == 0 || "tpokvKVdhH".indexOf(next) < 0) {
-                    throw grammar.misused("%" + next + " is no field: -f knows %t %p %o %k %v %K %V %d %h %H");
+                    throw grammar.misused("%" + next + " is not a field: -f takes %t %p %o %k %v %K %V %d %h %H");
                 }
                 i++;
                 String how = "";

@@ -27,7 +27,7 @@ final class HeldBack {
         }
         if (open.isEmpty()) return;
         out.println();
-        out.println("Readers of committed records are held back:");
+        out.println("Open transactions are blocking read_committed consumers:");
         for (Holdup each : open) {
             out.println("  partition " + each.partition().partition() + " at " + each.producer().currentTxnStartOffset()
                     + ", for " + each.silentMs(nowMs) / 1_000 + " s, by " + blame(each));
@@ -38,11 +38,11 @@ final class HeldBack {
         TransactionStates.Described known = open.coordinated();
         if (known != null) {
             String id = known.transaction().transactionalId();
-            return id + ", which ends within " + known.transaction().transactionTimeoutMs() / 1_000
-                    + " s of its begin; moldau txn abort " + id + " ends it now";
+            return id + ", which times out " + known.transaction().transactionTimeoutMs() / 1_000
+                    + " s after it began; to abort it now: moldau txn abort " + id;
         }
-        return "producer " + open.producer().producerId() + ", whose transaction nobody will end; this does:"
-                + "\n    kafka-transactions.sh abort --topic " + open.partition().topic() + " --partition "
+        return "producer " + open.producer().producerId() + ", whose transaction is hanging; to abort it:\n   "
+                + " kafka-transactions.sh abort --topic " + open.partition().topic() + " --partition "
                 + open.partition().partition() + " --start-offset " + open.producer().currentTxnStartOffset();
     }
 }

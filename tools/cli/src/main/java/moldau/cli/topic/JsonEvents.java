@@ -64,7 +64,7 @@ final class JsonEvents {
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
             JsonToken first = json.nextToken();
             if (first == JsonToken.START_ARRAY) {
-                throw misfit(number, "begins a list, and each line is to be one event").hint("unpack it",
+                throw misfit(number, "starts a JSON array, but each line must be one record").hint("unpack it",
                         "jq -c '.[]'");
             }
             if (first != JsonToken.START_OBJECT) throw bad(number, "expected {");
@@ -85,12 +85,13 @@ final class JsonEvents {
                 }
             }
             if (json.nextToken() != null) {
-                throw bad(number, "something follows its }").hint("each event", "on a line that ends with LF or CR LF");
+                throw bad(number, "unexpected text after the closing }")
+                        .hint("put each record", "on a line that ends with LF or CR LF");
             }
         } catch (StreamConstraintsException e) {
             // Only nesting is limited.
             throw misfit(number, "is nested more than " + DEPTH_MAX + " levels deep")
-                    .hint("as it stands", "put the value in quotes, or send the line without --json");
+                    .hint("to send it unchanged", "put the value in quotes, or send the line without --json");
         } catch (JacksonException e) {
             throw bad(number, plain(e.getOriginalMessage()));
         }
@@ -113,20 +114,20 @@ final class JsonEvents {
         }
         String shown = json.currentToken() == JsonToken.VALUE_STRING ? '"' + text + '"' : text;
         throw misfit(number, "has " + json.currentName() + " " + Printable.escape(shown.substring(0,
-                Math.min(shown.length(), SHOWN_MAX)))).hint("expected", "a whole number from 0 on, without quotes"
+                Math.min(shown.length(), SHOWN_MAX)))).hint("expected", "a non-negative whole number, without quotes"
                 + (most == Long.MAX_VALUE ? ": milliseconds since 1970" : ""));
     }
 
     private static byte[] base64(JsonParser json, long number) {
         if (json.currentToken() == JsonToken.VALUE_STRING) return json.getBinaryValue();
-        throw misfit(number, "has a " + json.currentName() + " that is no text in quotes");
+        throw misfit(number, "has a " + json.currentName() + " that is not a string");
     }
 
     private static Failure unknown(long number, String name) {
-        Failure failure = misfit(number, "has '" + name + "', which is no field of an event");
+        Failure failure = misfit(number, "has '" + name + "', which is not a field of a record");
         for (String each : FIELDS) if (each.equalsIgnoreCase(name)) return failure.hint("did you mean", each);
         String nearest = Spelling.to(name, FIELDS);
-        return nearest.isEmpty() ? failure.hint("there are", String.join(", ", FIELDS))
+        return nearest.isEmpty() ? failure.hint("the fields are", String.join(", ", FIELDS))
                 : failure.hint("did you mean", nearest);
     }
 
@@ -181,12 +182,12 @@ final class JsonEvents {
             case START_ARRAY -> {
                 while (json.nextToken() != JsonToken.END_ARRAY) headers.add(header(json, line, number));
             }
-            default -> throw bad(number, "headers are a list or an object");
+            default -> throw bad(number, "headers must be an array or an object");
         }
     }
 
     private static Header header(JsonParser json, byte[] line, long number) {
-        if (json.currentToken() != JsonToken.START_OBJECT) throw bad(number, "a header is an object");
+        if (json.currentToken() != JsonToken.START_OBJECT) throw bad(number, "a header must be an object");
         String name = "";
         byte[] value = null;
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -194,12 +195,12 @@ final class JsonEvents {
             JsonToken token = json.nextToken();
             switch (field) {
                 case "key" -> {
-                    if (token != JsonToken.VALUE_STRING) throw bad(number, "a header's key is text");
+                    if (token != JsonToken.VALUE_STRING) throw bad(number, "a header's key must be a string");
                     name = json.getString();
                 }
                 case "value" -> value = value == null ? bytes(json, line) : value;
                 case "valueBase64" -> value = base64(json, number);
-                default -> throw bad(number, "a header has key and value, not " + field);
+                default -> throw bad(number, "a header has the fields key and value, not " + field);
             }
         }
         return Header.of(name, value);

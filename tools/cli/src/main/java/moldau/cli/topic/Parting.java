@@ -15,7 +15,7 @@ record Parting(byte[] delimiter) {
         if (!given.has("--delimiter")) return new Parting(null);
         String text = given.get("--delimiter", "")
                 .replace("\\0", "\0").replace("\\n", "\n").replace("\\r", "\r").replace("\\t", "\t");
-        if (text.isEmpty()) throw given.grammar().misused("-D is empty; --whole makes one event of each file");
+        if (text.isEmpty()) throw given.grammar().misused("-D is empty; use --whole to send each file as one record");
         return new Parting(text.getBytes(StandardCharsets.UTF_8));
     }
 

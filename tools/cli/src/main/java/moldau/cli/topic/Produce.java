@@ -38,23 +38,25 @@ public final class Produce {
         Arguments given = Session.read(terminal, Encodings.addTo(Session.grammar(
                 "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n']"
                         + " [-D delimiter | --whole | --json] [--encode] [file...]")
-                .value("-k,--key", "key", "the key of every event")
-                .value("-H,--header", "name=value", "a header of every event")
-                .value("-p,--partition", "number", "the partition; by default the key decides")
-                .value("-f,--format", "format", "how a line is made: %k %v %p %d %h, {hex}, {base64}")
-                .value("-D,--delimiter", "text", "what ends an event instead of a line's end, such as ';' or '\\0'")
-                .flag("--whole", "each file, or the input, is one event")
-                .flag("--json", "each line is JSON, as consume -o json writes it")
-                .flag("-Z,--tombstone", "an empty line is a null value")
-                .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "how batches are packed")
-                .choice("--acks", "all|-1|1|0", "who has to have it, all by default")), words);
+                .value("-k,--key", "key", "the key of every record")
+                .value("-H,--header", "name=value", "add this header to every record; can be repeated")
+                .value("-p,--partition", "number", "the partition to write to (default: chosen by the key)")
+                .value("-f,--format", "format",
+                        "the format of an input line, made of %k %v %p %d %h, {hex} and {base64}")
+                .value("-D,--delimiter", "text",
+                        "the text that ends a record, such as ';' or '\\0' (default: a line break)")
+                .flag("--whole", "send each file, or the whole input, as one record")
+                .flag("--json", "read each line as JSON, in the format of consume -o json")
+                .flag("-Z,--tombstone", "send an empty value as null (a tombstone)")
+                .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
+                .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)")), words);
         if (given == null) return Exit.OK;
-        if (given.words().isEmpty()) throw given.grammar().misused("needs a topic");
+        if (given.words().isEmpty()) throw given.grammar().misused("a topic is required");
         String topic = given.words().getFirst();
         return Session.run(terminal, given, topic, cluster -> {
             long count = produce(terminal, given, cluster, topic);
             if (terminal.errIsPerson()) {
-                terminal.err().println("% " + count + (count == 1 ? " event" : " events") + " to " + topic);
+                terminal.err().println("% " + count + (count == 1 ? " record" : " records") + " to " + topic);
             }
             return Exit.OK;
         });
@@ -165,9 +167,9 @@ public final class Produce {
             deliveries.check();
             if (file != null && number > 0) bad.hint("in", file);
             if (count == 0) return bad.hint("written", "nothing");
-            bad.hint("written", count + (count == 1 ? " event" : " events") + " before it, none after it");
+            bad.hint("written", count + (count == 1 ? " record" : " records") + " before this error, none after it");
             if (number == 0 || parting.delimiter() != null) return bad;
-            return bad.hint("when it is mended", "send only the rest, as tail -n +" + number + " gives it");
+            return bad.hint("after fixing it", "send only the rest, for example with tail -n +" + number);
         }
     }
 
@@ -176,8 +178,8 @@ public final class Produce {
         boolean isWide = line.length >= 4 && (line[0] == (byte) 0xff && line[1] == (byte) 0xfe && line[3] == 0
                 || line[0] == (byte) 0xfe && line[1] == (byte) 0xff && line[2] == 0);
         if (isWide) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is text in UTF-16")
-                    .hint("turn it into UTF-8", "iconv -f UTF-16 -t UTF-8");
+            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is encoded as UTF-16")
+                    .hint("convert it to UTF-8", "iconv -f UTF-16 -t UTF-8");
         }
         boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb
                 && line[2] == (byte) 0xbf;

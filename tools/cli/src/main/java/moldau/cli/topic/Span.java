@@ -73,8 +73,8 @@ public record Span(Point from, Point to) {
             if (text.startsWith("+")) return new Point.Start(number);
             return number < 0 ? new Point.End(-number) : new Point.At(number);
         } catch (NumberFormatException | DateTimeParseException e) {
-            throw grammar.misused("'" + text + "' is no offset: write start, end, 42, -10, +5, 100:200,"
-                    + " :end, @-5m, @2026-11-01 or @-48h:-24h");
+            throw grammar.misused("'" + text + "' is not an offset: use start, end, 42, -10, +5, 100:200, :end, @-5m,"
+                    + " @2026-11-01 or @-48h:-24h");
         }
     }
 

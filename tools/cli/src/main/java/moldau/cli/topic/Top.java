@@ -36,9 +36,9 @@ public final class Top {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau top [--once] [-n 10] [-o json]")
-                .flag("--once", "one look of two seconds, as plain text")
-                .value("-n,--lines", "count", "topics and groups to show; 10")
-                .choice("-o,--output", "json", "a line of JSON for each topic and group; with --once"), words);
+                .flag("--once", "measure for two seconds, print plain text and exit")
+                .value("-n,--lines", "count", "the number of topics and groups to show (default: 10)")
+                .choice("-o,--output", "json", "with --once, print one line of JSON for each topic and group"), words);
         if (given == null) return Exit.OK;
         int lines = given.integer("--lines", LINES, 1);
         boolean isJson = given.get("--output", "").equals("json");

@@ -48,10 +48,10 @@ public final class Topic {
 
     private static Grammar settings(Grammar grammar) {
         return grammar
-                .value("-p,--partitions", "count", "how many partitions")
-                .flag("--compact", "keep the last record of each key")
-                .value("--retention", "7d", "how long records are kept; 'forever' for ever")
-                .value("-c,--set,--config", "key=value", "a setting of the topic");
+                .value("-p,--partitions", "count", "the number of partitions")
+                .flag("--compact", "keep the latest record of each key (cleanup.policy=compact)")
+                .value("--retention", "7d", "how long to keep records, or 'forever' (retention.ms)")
+                .value("-c,--set,--config", "key=value", "a topic setting; can be repeated");
     }
 
     private static Map<String, String> configs(Arguments given) {
@@ -65,8 +65,8 @@ public final class Topic {
         given.pairs("--config").forEach((key, value) -> {
             String other = configs.put(key, value);
             if (other == null || other.equals(value)) return;
-            throw given.grammar().misused("-c says " + key + "=" + value + ", and "
-                    + (key.equals("retention.ms") ? "--retention" : "--compact") + " says " + other);
+            throw given.grammar().misused("-c sets " + key + "=" + value + ", but " + (key.equals("retention.ms")
+                    ? "--retention" : "--compact") + " sets " + other);
         });
         return configs;
     }
@@ -74,10 +74,10 @@ public final class Topic {
     private static int create(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, settings(Session.grammar(
                 "moldau topic create NAME... [-p 3] [-r 1] [--retention 7d] [--compact] [-c key=value]"))
-                .value("-r,--replicas", "count", "how many copies")
-                .flag("--dry-run", "only check"), words);
+                .value("-r,--replicas", "count", "the replication factor")
+                .flag("--dry-run", "validate the request, and create nothing"), words);
         if (given == null) return Exit.OK;
-        if (given.words().isEmpty()) throw given.grammar().misused("needs the name of the topic");
+        if (given.words().isEmpty()) throw given.grammar().misused("a topic name is required");
         return Session.run(terminal, given, null, cluster -> {
             for (String name : given.words()) {
                 create(terminal.out(), cluster, given, name);
@@ -103,7 +103,7 @@ public final class Topic {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau topic describe NAME [-o json]")
-                .choice("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "print the result as one line of JSON"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a topic");
         return Session.run(terminal, given, name, cluster -> {
@@ -181,12 +181,12 @@ public final class Topic {
     private static int alter(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, settings(Session.grammar(
                 "moldau topic alter NAME [-p 6] [--retention 7d] [-c key=value] [--unset key]"))
-                .value("--unset", "key", "back to the default"), words);
+                .value("--unset", "key", "reset this setting to its default"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a topic");
         Map<String, String> configs = configs(given);
         if (configs.isEmpty() && !given.has("--unset") && !given.has("--partitions")) {
-            throw given.grammar().misused("needs something to change");
+            throw given.grammar().misused("give at least one option that changes the topic");
         }
         for (String key : given.all("--unset")) {
             if (configs.containsKey(key)) throw given.grammar().misused(key + " is both set and unset");
@@ -231,13 +231,14 @@ public final class Topic {
 
     private static int delete(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau topic delete NAME... [--yes]")
-                .flag("-y,--yes", "do not ask"), words);
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
-        if (given.words().isEmpty()) throw given.grammar().misused("needs the name of a topic");
+        if (given.words().isEmpty()) throw given.grammar().misused("a topic name is required");
         for (String name : given.words()) {
             int exit = Session.run(terminal, given, name, cluster -> {
                 int partitions = cluster.topic(name).partitions().size();
-                String plan = "deletes " + name + ", " + count(partitions, "partition") + ", with all records";
+                String plan = "This will delete " + name + " (" + count(partitions,
+                        "partition") + ") with all records.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
                 cluster.admin().deleteTopic(name);
                 terminal.out().println("deleted " + name);

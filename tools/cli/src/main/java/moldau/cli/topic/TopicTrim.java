@@ -23,15 +23,15 @@ final class TopicTrim {
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau topic trim NAME --before offset [-p partition] [--dry-run | --yes]")
-                .value("--before", "offset", "the first that stays: 42, end, -10, @-7d or @2026-11-01")
-                .value("-p,--partition", "number", "only this partition")
-                .flag("--dry-run", "only show what would go")
-                .flag("-y,--yes", "do not ask"), words);
+                .value("--before", "offset", "the first offset to keep: 42, end, -10, @-7d or @2026-11-01")
+                .value("-p,--partition", "number", "use only this partition")
+                .flag("--dry-run", "show what would be deleted, and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a topic");
-        if (!given.has("--before")) throw given.grammar().misused("needs --before");
+        if (!given.has("--before")) throw given.grammar().misused("--before is required");
         Span span = Span.parse(given.get("--before", ""), System.currentTimeMillis(), given.grammar());
-        if (span.to() != null) throw given.grammar().misused("--before is one offset or time");
+        if (span.to() != null) throw given.grammar().misused("--before takes one offset or time, not a range");
         return Session.run(terminal, given, name, cluster -> trim(terminal, given, cluster, name, span.from()));
     }
 
@@ -46,14 +46,15 @@ final class TopicTrim {
         before.replaceAll((each, offset) -> Math.min(offset, ends.get(each)));
         before.entrySet().removeIf(each -> each.getValue() <= starts.get(each.getKey()));
         if (before.isEmpty()) {
-            terminal.out().println("nothing of " + name + " is older than that");
+            terminal.out().println("topic " + name + " has no records before that point");
             return Exit.OK;
         }
         var table = new Table("TOPIC", "PARTITION", "START", "NEW");
         before.forEach((each, offset) -> table.row(each.topic(), each.partition(), starts.get(each), offset));
         table.print(terminal.out());
         if (given.has("--dry-run")) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, "deletes the records before these offsets")) return Exit.FAILED;
+        if (!Session.isConfirmed(terminal, given,
+                "This will delete the records before these offsets.")) return Exit.FAILED;
         for (var each : admin.deleteRecords(before).entrySet()) {
             DeleteRecordsResponse.Partition row = each.getValue();
             if (row.errorCode() != Errors.NONE) throw new Refused(row.errorCode(), each.getKey().toString(), null);

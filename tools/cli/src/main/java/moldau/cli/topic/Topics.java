@@ -21,8 +21,8 @@ public final class Topics {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau topics [--all] [-o json|name]")
-                .flag("-a,--all", "also internal topics")
-                .choice("-o,--output", "json|name", "a line of JSON each, or names only"), words);
+                .flag("-a,--all", "include internal topics")
+                .choice("-o,--output", "json|name", "print one line of JSON for each entry, or only the names"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> list(terminal, given, cluster));
     }
@@ -47,7 +47,7 @@ public final class Topics {
             return Exit.OK;
         }
         if (topics.isEmpty()) {
-            if (terminal.outIsPerson()) terminal.out().println("no topics; moldau topic create NAME makes one");
+            if (terminal.outIsPerson()) terminal.out().println("no topics; create one with moldau topic create NAME");
             return Exit.OK;
         }
         var table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "RECORDS");

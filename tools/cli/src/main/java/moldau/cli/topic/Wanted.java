@@ -13,14 +13,15 @@ import moldau.wire.message.MetadataResponse;
 /// @param pattern null if all of them are names
 record Wanted(List<String> words, Pattern pattern) {
     static Wanted parse(List<String> words, Grammar grammar) {
-        if (words.isEmpty()) throw grammar.misused("needs a topic");
+        if (words.isEmpty()) throw grammar.misused("a topic is required");
         if (words.stream().noneMatch(Wanted::isPattern)) return new Wanted(words, null);
         var either = new ArrayList<String>();
         for (String each : words) either.add(isPattern(each) ? "(?:" + each + ")" : Pattern.quote(each));
         try {
             return new Wanted(words, Pattern.compile(String.join("|", either)));
         } catch (PatternSyntaxException e) {
-            throw grammar.misused("'" + String.join(" ", words) + "' is no regular expression: " + e.getDescription());
+            throw grammar.misused("'" + String.join(" ", words) + "' is not a valid regular expression: "
+                    + e.getDescription());
         }
     }
 

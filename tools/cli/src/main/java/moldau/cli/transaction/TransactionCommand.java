@@ -33,9 +33,9 @@ public final class TransactionCommand {
 
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau txn ls [--open] [--longer 5m] [-o json]")
-                .flag("--open", "only those that have not ended")
-                .value("--longer", "5m", "only those that began longer ago")
-                .choice("-o,--output", "json", "a line of JSON each"), words);
+                .flag("--open", "list only open transactions")
+                .value("--longer", "5m", "list only transactions that began longer ago than this")
+                .choice("-o,--output", "json", "print one line of JSON for each entry"), words);
         if (given == null) return Exit.OK;
         long longerMs = given.has("--longer") ? given.durationMs("--longer") : -1;
         var request = ListTransactionsRequest.DEFAULT.withDurationFilter(longerMs)
@@ -61,7 +61,7 @@ public final class TransactionCommand {
 
     private static int describe(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau txn describe ID [-o json]")
-                .choice("-o,--output", "json", "a line of JSON"), words);
+                .choice("-o,--output", "json", "print the result as one line of JSON"), words);
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
         return Session.run(terminal, given, null, cluster -> {
@@ -79,8 +79,8 @@ public final class TransactionCommand {
                 + "; coordinated by broker " + found.coordinator());
         if (OPEN.contains(it.transactionState())) {
             long sinceMs = Math.max(0, System.currentTimeMillis() - it.transactionStartTimeMs());
-            out.println("  began " + sinceMs / 1_000 + " s ago, ends by itself after "
-                    + it.transactionTimeoutMs() / 1_000 + " s");
+            out.println("  began " + sinceMs / 1_000 + " s ago, times out after " + it.transactionTimeoutMs() / 1_000
+                    + " s");
         }
         if (it.topics().isEmpty()) return;
         out.println();
@@ -106,16 +106,17 @@ public final class TransactionCommand {
 
     private static int abort(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau txn abort ID [--yes]")
-                .flag("-y,--yes", "do not ask"), words);
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
         return Session.run(terminal, given, null, cluster -> {
             TransactionStates states = cluster.admin().transactions();
             String state = states.describe(id).transaction().transactionState();
-            String plan = "what " + id + " has open (" + state + ") will be aborted, and its producer fenced";
+            String plan = "The open transaction of " + id + " (" + state
+                    + ") will be aborted, and its producer fenced.";
             if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
             states.terminate(id);
-            terminal.out().println("fenced " + id + "; nothing of it is open");
+            terminal.out().println("fenced " + id + "; it has no open transaction");
             return Exit.OK;
         });
     }

@@ -37,8 +37,9 @@ public final class UserCommand {
 
     private static int add(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau user add NAME [--out bob.properties]")
-                .value("--password-file", "file", "its first line, instead of a random password")
-                .value("--out", "file", "write what the user's clients need"), words);
+                .value("--password-file", "file",
+                        "read the password from the first line of this file (default: a random password)")
+                .value("--out", "file", "write a properties file for the user's clients"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a user");
         String password = given.has("--password-file")
@@ -48,14 +49,14 @@ public final class UserCommand {
             cluster.admin().users().set(name, ScramMechanism.SHA_512, ITERATIONS, new Secret(password));
             if (given.has("--out")) {
                 NewUser.write(Path.of(given.get("--out", "")), cluster.settings(), name, password);
-                terminal.out().println("user " + name + " logs in by " + given.get("--out", ""));
+                terminal.out().println("user " + name + " can authenticate with " + given.get("--out", ""));
             } else if (given.has("--password-file")) {
-                terminal.out().println("user " + name + " logs in by the password of the file");
+                terminal.out().println("user " + name + " can authenticate with the password from the file");
             } else {
                 terminal.out().println("user " + name + ", password " + password + " (not shown again)");
             }
             if (Rules.areObeyed(cluster.admin().links())) {
-                terminal.out().println("what " + name + " may do is granted, such as: moldau acl grant " + name
+                terminal.out().println("give " + name + " permissions with ACLs, for example: moldau acl grant " + name
                         + " read write topic orders");
             }
             return Exit.OK;
@@ -82,7 +83,7 @@ public final class UserCommand {
 
     private static int remove(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau user rm NAME [--yes]")
-                .flag("-y,--yes", "do not ask"), words);
+                .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a user");
         return Session.run(terminal, given, null, cluster -> remove(terminal, given, cluster, name));
@@ -91,14 +92,15 @@ public final class UserCommand {
     private static int remove(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
         Map<ScramMechanism, Integer> known = cluster.admin().users().describe(List.of(name)).get(name);
         if (known == null) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2026 NO_SUCH_USER", "nobody called '" + name + "' can log in")
-                    .hint("those who can", "moldau user ls");
+            throw Failure.of(Exit.NOT_FOUND, "M-2026 NO_SUCH_USER", "user '" + name + "' has no SCRAM credentials")
+                    .hint("list the users", "moldau user ls");
         }
-        if (!Session.isConfirmed(terminal, given, "user " + name + " will not log in again; connections stay.")) {
+        if (!Session.isConfirmed(terminal, given,
+                "User " + name + " will no longer be able to authenticate. Open connections are not closed.")) {
             return Exit.FAILED;
         }
         for (ScramMechanism each : known.keySet()) cluster.admin().users().remove(name, each);
-        terminal.out().println("user " + name + " is gone");
+        terminal.out().println("deleted user " + name);
         return Exit.OK;
     }
 }

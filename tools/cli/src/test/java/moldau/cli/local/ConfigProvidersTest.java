@@ -51,7 +51,7 @@ class ConfigProvidersTest {
                 Map.of("a", "${file:/elsewhere/../" + dir + "/a.properties:key}",
                         "config.providers.file.param.allowed.paths", "/elsewhere"))) {
             String why = assertThrows(Failure.class, () -> filled(each)).getMessage();
-            assertTrue(why.startsWith("a asks for ${"), why);
+            assertTrue(why.startsWith("a refers to ${"), why);
         }
         assertThrows(Failure.class, () -> filled(Map.of("a", "${file:" + dir + "/none:key}")));
         assertThrows(Failure.class, () -> filled(Map.of("config.providers.env.class", "a.Plugin")));

@@ -24,8 +24,8 @@ class VoterRollTest {
     void onlyWhoIsHeardFromMayStillFail() {
         assertEquals("0 may fail", roll(9_000).outlook());
         assertEquals("1 may fail", roll(9_000, 8_500, 8_900).outlook());
-        assertEquals("0 may fail: node 3 is not heard from", roll(9_000, 8_500, 1_000).outlook());
-        assertEquals("0 may fail: nodes 2, 5 are not heard from", roll(9_000, -1, 9_000, 9_000, 10).outlook());
+        assertEquals("0 may fail: node 3 is not responding", roll(9_000, 8_500, 1_000).outlook());
+        assertEquals("0 may fail: nodes 2, 5 are not responding", roll(9_000, -1, 9_000, 9_000, 10).outlook());
     }
 
     @Test

@@ -87,7 +87,7 @@ class TopologyTextTest {
                 TopologyText.of(other.build().describe().toString(), ""));
 
         assertTrue(change.loses());
-        assertTrue(change.lines().getFirst().contains("comes from b and not from a"), change.lines().getFirst());
+        assertTrue(change.lines().getFirst().contains("comes from b instead of a"), change.lines().getFirst());
     }
 
     @Test
@@ -107,7 +107,7 @@ class TopologyTextTest {
     void anotherFileIsRefusedWithTheFix() {
         Failure refused = assertThrows(Failure.class, () -> TopologyText.of("hello\n", "notes.txt"));
 
-        assertTrue(refused.text().contains("notes.txt has no sub-topology in it"), refused.text());
+        assertTrue(refused.text().contains("notes.txt contains no sub-topology"), refused.text());
         assertTrue(refused.text().contains("topology.describe()"), refused.text());
     }
 }

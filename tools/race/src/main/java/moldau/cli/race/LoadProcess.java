@@ -72,7 +72,8 @@ final class LoadProcess implements AutoCloseable {
             for (String line; (line = answers.readLine()) != null;) {
                 if (line.startsWith(expected)) return line.substring(expected.length());
             }
-            throw folder.failed(name, watch.isDone() ? "was silent for " + ANSWER_MINUTES_MAX + " minutes" : "ended");
+            throw folder.failed(name, watch.isDone() ? "printed nothing for " + ANSWER_MINUTES_MAX + " minutes"
+                    : "ended");
         } finally {
             watch.complete(null);
         }

@@ -24,7 +24,7 @@ record PeerJars(List<Path> jars) {
     /// @param folder an installation of Apache Kafka, or its `libs`
     static PeerJars in(Path folder) throws IOException {
         Path libs = Files.isDirectory(folder.resolve("libs")) ? folder.resolve("libs") : folder;
-        if (!Files.isDirectory(libs)) throw notKafka(folder, "is no folder");
+        if (!Files.isDirectory(libs)) throw notKafka(folder, "is not a directory");
         try (Stream<Path> all = Files.list(libs)) {
             var found = new PeerJars(all.filter(each -> each.toString().endsWith(".jar"))
                     .map(Path::toAbsolutePath).sorted().toList());
@@ -37,7 +37,7 @@ record PeerJars(List<Path> jars) {
 
     private static Failure notKafka(Path folder, String why) {
         return Failure.of(Exit.NOT_FOUND, RaceCommand.CODE, folder + " " + why + ", so it is not Apache Kafka")
-                .hint("to have Maven fetch it", "leave --kafka out");
+                .hint("to have Maven fetch it", "omit --kafka");
     }
 
     /// From Maven's repository, once.
@@ -57,8 +57,8 @@ record PeerJars(List<Path> jars) {
             folder.run("maven", List.of("mvn", "-B", "-q", "-f", pom.toString(), "dependency:copy-dependencies",
                     "-DoutputDirectory=" + libs));
         } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, RaceCommand.CODE, "Maven did not fetch Apache Kafka: " + e.getMessage())
-                    .hint("with one that is installed", "moldau race --kafka /opt/kafka");
+            throw Failure.of(Exit.FAILED, RaceCommand.CODE, "Maven could not fetch Apache Kafka: " + e.getMessage())
+                    .hint("to use an installation", "moldau race --kafka /opt/kafka");
         }
         Files.writeString(whole, "");
         return in(libs);

@@ -119,7 +119,8 @@ final class Race {
             producer.send(new ProducerRecord<>("first", "record")).get();
             return (System.nanoTime() - beganNanos) / 1e9;
         } catch (ExecutionException e) {
-            throw new IOException("the node at " + node.address(false) + " took no record: " + e.getMessage(), e);
+            throw new IOException("the node at " + node.address(false) + " did not accept a record: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -26,24 +26,27 @@ public final class RaceCommand {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
-                .flag("--quick", "under five minutes on two cores; else more and longer rounds")
-                .value("--only", "line", "those whose names begin so: node, broker, client, streams-join; may repeat")
-                .value("--kafka", "folder", "an installation of Apache Kafka; else Maven fetches "
+                .flag("--quick", "run fewer and shorter rounds, in under five minutes on two cores")
+                .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
+                        + " client or streams-join; can be repeated")
+                .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
                         + PeerJars.KAFKA_VERSION)
-                .value("--out", "folder", "for the table, the page, and the data meanwhile; ./moldau-race")
-                .flag("-h,--help", "this"), words);
+                .value("--out", "directory",
+                        "the directory for the results and temporary data (default: ./moldau-race)")
+                .withHelp(), words);
         if (given == null) return Exit.OK;
-        if (!given.words().isEmpty()) throw given.grammar().misused("'" + given.words().getFirst() + "' is no option");
+        if (!given.words().isEmpty()) throw given.grammar().misused("'" + given.words().getFirst()
+                + "' is not an option");
         List<Heat> heats = Heat.ALL.stream().filter(each -> isWanted(given, each.id())).toList();
         checkLines(given);
         checkMachine();
         try {
             return race(terminal, given, heats);
         } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, CODE, "the race did not run: " + e);
+            throw Failure.of(Exit.FAILED, CODE, "the benchmark failed: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Failure.of(Exit.FAILED, CODE, "the race was interrupted");
+            throw Failure.of(Exit.FAILED, CODE, "the benchmark was interrupted");
         }
     }
 
@@ -55,17 +58,19 @@ public final class RaceCommand {
         List<String> ids = Stream.concat(Stream.of(NODE_LINES), Heat.ALL.stream().map(Heat::id)).toList();
         for (String each : given.all("--only")) {
             if (ids.stream().noneMatch(id -> id.startsWith(each))) {
-                throw given.grammar().misused("no line begins with '" + each + "': " + String.join(", ", ids));
+                throw given.grammar().misused("no benchmark's name begins with '" + each + "': "
+                        + String.join(", ", ids));
             }
         }
     }
 
     private static void checkMachine() {
         if (!ProcessMeter.isPossible()) {
-            throw Failure.of(Exit.FAILED, CODE, "the race reads what processes use from /proc, which only Linux has");
+            throw Failure.of(Exit.FAILED, CODE,
+                    "the benchmark needs Linux, because it reads CPU and memory use from /proc");
         }
         if (!Files.isExecutable(Path.of(RaceFolder.tool("javac")))) {
-            throw Failure.of(Exit.FAILED, CODE, "the race compiles its loads, and this Java has no javac")
+            throw Failure.of(Exit.FAILED, CODE, "the benchmark compiles its workloads, but this Java has no javac")
                     .hint("with a JDK 25", "JAVA_HOME=/path/to/jdk moldau race");
         }
     }
@@ -77,11 +82,13 @@ public final class RaceCommand {
         Path out = Files.createDirectories(Path.of(given.get("--out", "moldau-race")));
         long wantedBytes = (long) (DISK_BYTES_MIN * size.scale());
         if (Files.getFileStore(out).getUsableSpace() < wantedBytes) {
-            throw Failure.of(Exit.FAILED, CODE, "the race wants " + (wantedBytes >> 30) + " GB free in " + out)
-                    .hint("elsewhere", "moldau race --out FOLDER");
+            throw Failure.of(Exit.FAILED, CODE,
+                    "the benchmark needs " + (wantedBytes >> 30) + " GB of free space in " + out)
+                    .hint("elsewhere", "moldau race --out DIRECTORY");
         }
         try (var folder = new RaceFolder(out)) {
-            say(terminal, "Getting ready. The machine should do nothing else; the ratio is ours to the peer's.");
+            say(terminal, "Preparing. Keep the machine otherwise idle. Each ratio is Moldau's figure divided by the"
+                    + " other system's.");
             PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
             var race = new Race(folder, peers, size, line -> say(terminal, String.format(Locale.ROOT,
                     "%7s  %s: %s; %s beside %s %s", line.ratioText(), line.section(), line.name(),
@@ -113,12 +120,12 @@ public final class RaceCommand {
                 "Written by `" + String.join(" ", command) + "`: " + Version.text() + " beside Apache Kafka "
                         + peers.version() + ", both with their default settings.",
                 "The machine, which nodes and loads share: " + machine() + ".",
-                "A ratio is Moldau's figure to the peer's, and less is better. A load runs on both sides in turn, "
-                        + (size.warmUps() + size.rounds()) + " rounds each,",
-                "of which the last " + size.rounds() + " count: given are the median, the least and the most. CPU is"
-                        + " that of the one process which differs,",
-                "with the kernel's part and without the JIT compilers'. Brokers are loaded by Apache's client;"
-                        + " libraries work against Moldau's broker.");
+                "A ratio is Moldau's figure divided by the other system's, so lower is better. Each workload runs "
+                        + (size.warmUps() + size.rounds()) + " rounds on both sides,",
+                "of which the last " + size.rounds() + " count. The table gives the median, minimum and maximum. CPU"
+                        + " is measured for the process under test,",
+                "including kernel time and excluding JIT compilation. Brokers are tested with Apache Kafka's client,"
+                        + " and libraries against Moldau's broker.");
     }
 
     private static String machine() throws IOException {

@@ -47,7 +47,7 @@ final class RaceFolder implements AutoCloseable {
 
     /// Starts a process whose errors go to the log of that name.
     Process start(String name, ProcessBuilder process) throws IOException {
-        if (isOver) throw new IOException("the race was ended");
+        if (isOver) throw new IOException("the benchmark was stopped");
         Process running = process.directory(work.toFile()).redirectError(log(name).toFile()).start();
         started.add(running);
         return running;
@@ -84,7 +84,7 @@ final class RaceFolder implements AutoCloseable {
         try (Stream<Path> all = Files.walk(work)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
         } catch (IOException e) {
-            System.err.println("moldau: " + work + " is left behind: " + e.getMessage());
+            System.err.println("moldau: could not delete " + work + ": " + e.getMessage());
         }
     }
 

@@ -40,7 +40,7 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
 
     /// The median, with the least and the most where there are several.
     static String figures(List<Double> sorted) {
-        if (median(sorted) <= 0) return "too little to tell";
+        if (median(sorted) <= 0) return "too small to measure";
         String spread = " (" + number(sorted.getFirst()) + " to " + number(sorted.getLast()) + ")";
         return number(median(sorted)) + (sorted.size() > 1 ? spread : "");
     }

@@ -37,7 +37,8 @@ final class RacePage {
     static String of(RaceReport report) {
         var page = new StringBuilder(HEAD).append("<p>")
                 .append(escaped(String.join(" ", report.method())).replaceAll("`([^`]*)`", "<code>$1</code>"))
-                .append(" A bar is a median, a dot a round; the dashed line is half of the peer's.</p>\n");
+                .append(" A bar is a median, and a dot is one round. The dashed line is half of the other system's"
+                        + " figure.</p>\n");
         report.sections().forEach((section, lines) -> {
             page.append("<h2>").append(escaped(section)).append(" <small><span class=ours>Moldau</span> beside ")
                     .append(escaped(lines.getFirst().peer())).append("</small></h2>\n");

@@ -29,9 +29,9 @@ record RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOu
                         RaceLine.figures(each.ours()), RaceLine.figures(each.theirs()), each.unit())).append(" |\n");
             }
         });
-        list(text, "Where more than half is used", profiled().stream()
+        list(text, "Where Moldau uses more than half", profiled().stream()
                 .map(each -> each.section() + ", " + each.name() + ": " + each.profile() + ".").toList());
-        list(text, "Not raced", leftOut);
+        list(text, "Not measured", leftOut);
         return text.toString();
     }
 

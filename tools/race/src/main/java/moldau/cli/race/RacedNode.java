@@ -87,7 +87,7 @@ final class RacedNode {
     static void awaitPort(RaceFolder folder, String name, Process process, int port)
             throws IOException, InterruptedException {
         for (long began = System.nanoTime(); System.nanoTime() - began < START_NANOS_MAX; Thread.sleep(PROBE_MS)) {
-            if (!process.isAlive()) throw folder.failed(name, "ended while it started");
+            if (!process.isAlive()) throw folder.failed(name, "exited during startup");
             try {
                 new Socket(InetAddress.getLoopbackAddress(), port).close();
                 return;

@@ -25,7 +25,7 @@ class RaceReportTest {
     void whatTheMeterCannotTellIsNotZero() {
         var report = new RaceReport(List.of(), List.of(line(List.of(0.0), List.of(8.0))), List.of());
 
-        assertTrue(report.markdown().contains("| **unknown** | too little to tell | 8 |"), report::markdown);
+        assertTrue(report.markdown().contains("| **unknown** | too small to measure | 8 |"), report::markdown);
         assertFalse(RacePage.of(report).contains("NaN"));
     }
 
