@@ -2,6 +2,7 @@
 # image have tests of their own, because no systemd and no container engine can be assumed here.
 
 commands_under() { # heading
+  # shellcheck disable=SC2016 # The backticks are Markdown's.
   sed -n "/^## $1\$/,/^## /p" "$CLONE/docs/get-started/install.md" | sed -n '/^`\{3\}sh$/,/^`\{3\}$/{/^`/!p}'
 }
 
