@@ -29,14 +29,14 @@ public interface World {
     /// @param body to be posted; null asks without one
     /// @throws moldau.base.fault.DiskFault if it does not answer, or says no
     default byte[] page(String url, List<String> headers, byte[] body) {
-        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no " + url + " in a pretended world", null);
+        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no " + url + " in a simulation", null);
     }
 
     /// Log-ins by Kerberos, as this machine is set up for them.
     ///
     /// @throws moldau.base.fault.DiskFault if it has none
     default Kerberos kerberos() {
-        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no Kerberos in a pretended world", null);
+        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no Kerberos in a simulation", null);
     }
 
     Random random();

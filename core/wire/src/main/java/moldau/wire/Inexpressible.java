@@ -12,6 +12,6 @@ public final class Inexpressible extends RuntimeException {
 
     /// `field` differs from its default but does not exist at `version`.
     public static Inexpressible at(String field, int version) {
-        return new Inexpressible(field + " is set but cannot be said at version " + version);
+        return new Inexpressible(field + " is set but is not supported in version " + version);
     }
 }

@@ -369,7 +369,7 @@ public final class WireReader {
 
     /// Refuses bytes behind the end of a value that fills its buffer.
     public void expectEnd() {
-        if (remaining() > 0) throw new Malformed(remaining() + " bytes behind the end");
+        if (remaining() > 0) throw new Malformed(remaining() + " unexpected bytes after the end");
     }
 
     @Override

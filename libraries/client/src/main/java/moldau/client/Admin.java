@@ -75,7 +75,7 @@ public final class Admin implements AutoCloseable {
         if (controllers == null || controllers.isEmpty()) return new Admin(Links.of(checked, timeoutMs));
         if (settings.containsKey("bootstrap.servers")) {
             throw new IllegalArgumentException(
-                    "bootstrap.servers and bootstrap.controllers exclude each other: give one of them");
+                    "bootstrap.servers and bootstrap.controllers cannot both be set");
         }
         return new Admin(Links.toControllers(checked, controllers, timeoutMs));
     }
@@ -266,7 +266,7 @@ public final class Admin implements AutoCloseable {
         try {
             return Integer.parseInt(name);
         } catch (NumberFormatException e) {
-            throw new Refused(Errors.INVALID_REQUEST, "broker " + name, "a broker's name is a number");
+            throw new Refused(Errors.INVALID_REQUEST, "broker " + name, "a broker's name must be its numeric id");
         }
     }
 

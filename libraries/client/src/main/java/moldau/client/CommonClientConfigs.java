@@ -151,7 +151,8 @@ public final class CommonClientConfigs {
         if (!config.getString(SECURITY_PROTOCOL_CONFIG).toUpperCase(Locale.ROOT).startsWith("SASL_")) return;
         String mechanism = config.getString(SaslConfigs.SASL_MECHANISM);
         if (mechanism == null || mechanism.isEmpty()) {
-            throw new ConfigException(SaslConfigs.SASL_MECHANISM, mechanism, "logging in by SASL needs a mechanism");
+            throw new ConfigException(SaslConfigs.SASL_MECHANISM, mechanism,
+                    "SASL authentication needs sasl.mechanism");
         }
     }
 

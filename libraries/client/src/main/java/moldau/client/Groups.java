@@ -219,7 +219,7 @@ public final class Groups {
         for (R each : rows) {
             if (name.apply(each).equals(group)) return each;
         }
-        throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "group " + group, "the answer says nothing of it");
+        throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "group " + group, "the response does not mention it");
     }
 
     /// What a group has committed for a partition.

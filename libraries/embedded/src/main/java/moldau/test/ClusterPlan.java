@@ -49,14 +49,17 @@ final class ClusterPlan {
         this.given = Map.copyOf(given);
         this.ports = List.copyOf(ports);
         this.folder = folder;
-        require(count >= 1 && count <= NODES_MAX, "a cluster in a test has 1 to " + NODES_MAX + " nodes, not " + count);
+        require(count >= 1 && count <= NODES_MAX,
+                "an embedded cluster must have 1 to " + NODES_MAX + " nodes, not " + count);
         require(ports.isEmpty() || ports.size() == count,
                 ports + " are " + ports.size() + " ports for " + count + " nodes: give one for each, 0 for a free one");
-        require(ports.stream().allMatch(each -> each >= 0 && each <= 65_535), "a port is 0 to 65535: " + ports);
+        require(ports.stream().allMatch(each -> each >= 0 && each <= 65_535),
+                "a port must be between 0 and 65535: " + ports);
         require(!isGiven(BrokerSettings.LOG_DIRS) || count == 1 && folder == null,
-                "log.dirs is for one node without inFolder(...): take one of the two, and inFolder for a cluster");
+                "log.dirs works only for a single node without inFolder(...): use one of the two, and inFolder for a"
+                        + " cluster");
         for (Setting<?> each : OURS) {
-            require(!isGiven(each), each.key() + " is chosen for a node in a test: leave it out");
+            require(!isGiven(each), each.key() + " is set automatically for an embedded node: remove it");
         }
     }
 
@@ -98,14 +101,15 @@ final class ClusterPlan {
     private int firstId() {
         String id = given.getOrDefault(BrokerSettings.NODE_ID.key(),
                 given.getOrDefault(BrokerSettings.BROKER_ID.key(), "1")).strip();
-        require(id.matches("\\d{1,9}"), "node.id is a number from 0 on, not '" + id + "'");
+        require(id.matches("\\d{1,9}"), "node.id must be a non-negative number, not '" + id + "'");
         return Integer.parseInt(id);
     }
 
     private String directory(int id) {
         if (folder == null) return IN_MEMORY;
         String path = (count == 1 ? folder : folder.resolve("node-" + id)).toAbsolutePath().toString();
-        require(!path.contains(","), "a comma separates the folders of a node, and cannot be part of one: " + path);
+        require(!path.contains(","),
+                "a directory name cannot contain a comma, which separates log directories: " + path);
         return path;
     }
 
@@ -116,7 +120,7 @@ final class ClusterPlan {
         for (String each : given.getOrDefault(BrokerSettings.LISTENERS.key(),
                 "PLAINTEXT://" + HOST + ":0").split(",")) {
             Matcher parts = LISTENER.matcher(each.strip());
-            require(parts.matches(), "a listener is NAME://host:port, not '" + each + "'");
+            require(parts.matches(), "a listener must be NAME://host:port, not '" + each + "'");
             String name = parts.group("name").toUpperCase(Locale.ROOT);
             if (name.equals(CONTROLLER)) continue;
             int port = Integer.parseInt(parts.group("port"));
@@ -125,7 +129,7 @@ final class ClusterPlan {
                     + (port == 0 ? held.take(parts.group("host")) : port));
             names.add(name);
         }
-        require(!names.isEmpty(), "listeners names none for clients");
+        require(!names.isEmpty(), "listeners contains no listener for clients");
         var settings = new HashMap<String, String>();
         settings.put(BrokerSettings.LISTENERS.key(), listeners.add(CONTROLLER + "://" + controller).toString());
         settings.put(BrokerSettings.CONTROLLER_LISTENER_NAMES.key(), CONTROLLER);

@@ -54,7 +54,7 @@ final class ErrorAnswers {
         for (short code = Errors.UNKNOWN_SERVER_ERROR; code < WireWriter.ERRORS; code++) {
             if (code != Errors.NONE && Errors.name(code).equals(name)) return code;
         }
-        throw new IllegalArgumentException("Kafka's protocol has no error '" + name + "': name one as it does, like "
+        throw new IllegalArgumentException("Kafka's protocol has no error '" + name + "': use a name such as "
                 + Errors.name(Errors.NOT_ENOUGH_REPLICAS));
     }
 

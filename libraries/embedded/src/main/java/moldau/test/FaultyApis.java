@@ -15,7 +15,7 @@ import moldau.wire.message.ProduceRequest;
 
 /// Stands before the handlers of a loop, and carries out the faults that were ordered.
 record FaultyApis(Apis handlers, OrderedFaults faults, Clock clock) implements Apis {
-    private static final String ORDERED = "the test has ordered it";
+    private static final String ORDERED = "the test injected this fault";
 
     @Override
     public void handle(Request request, Responder responder) {

@@ -23,9 +23,9 @@ final class HeldPorts {
             hosts.put(port, host);
             return port;
         } catch (UnresolvedAddressException e) {
-            throw new IllegalArgumentException("the host of a listener is not known here: " + host, e);
+            throw new IllegalArgumentException("the host of a listener cannot be resolved: " + host, e);
         } catch (IOException e) {
-            throw new UncheckedIOException("no port can be had at '" + host + "': " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot open a port at '" + host + "': " + e.getMessage(), e);
         }
     }
 

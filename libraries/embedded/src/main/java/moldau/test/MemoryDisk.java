@@ -71,7 +71,7 @@ final class MemoryDisk implements Disk {
     @Override
     public synchronized void createDirectory(Path path) {
         if (isDirectory(path)) return;
-        if (exists(path)) throw broken("create directory", path, "a file has its name");
+        if (exists(path)) throw broken("create directory", path, "a file with that name exists");
         around(path, "create directory").put(path.name(), new Directory(new TreeMap<>()));
     }
 
@@ -120,8 +120,8 @@ final class MemoryDisk implements Disk {
     private void charge(long bytes) {
         if (usedBytes.addAndGet(bytes) <= BYTES_MAX || bytes <= 0) return;
         usedBytes.addAndGet(-bytes);
-        throw new DiskFault(DiskFault.Kind.FULL, "the data of this node have filled half of the heap, "
-                + (BYTES_MAX >> 20) + " MB: keep them inFolder(...), or raise -Xmx", null);
+        throw new DiskFault(DiskFault.Kind.FULL, "the data of this node has filled half of the heap, "
+                + (BYTES_MAX >> 20) + " MB: store it on disk with inFolder(...), or raise -Xmx", null);
     }
 
     /// @return null if there is none
@@ -137,7 +137,7 @@ final class MemoryDisk implements Disk {
     }
 
     private DiskFault missing(String doing, Path path) {
-        return new DiskFault(DiskFault.Kind.MISSING, "cannot " + doing + " " + dir + "/" + path + ": it is not there",
+        return new DiskFault(DiskFault.Kind.MISSING, "cannot " + doing + " " + dir + "/" + path + ": it does not exist",
                 null);
     }
 

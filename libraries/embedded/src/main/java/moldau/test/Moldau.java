@@ -157,7 +157,7 @@ public final class Moldau implements AutoCloseable {
     /// Carries out each request of a kind, and holds its answer back for `delay` of the node's clock, until the fault
     /// is closed. What was asked later on the same connection waits behind it.
     public OrderedFault delayAnswers(RequestKind kind, Duration delay) {
-        if (delay.isNegative()) throw new IllegalArgumentException("an answer cannot come early: " + delay);
+        if (delay.isNegative()) throw new IllegalArgumentException("a response delay cannot be negative: " + delay);
         return faults.order(kind, Long.MAX_VALUE, new OrderedFault.Delay(delay.toNanos()));
     }
 

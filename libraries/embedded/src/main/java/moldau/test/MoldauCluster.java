@@ -75,8 +75,8 @@ public final class MoldauCluster implements AutoCloseable {
     public MoldauCluster createTopic(String name, int partitions, Map<String, String> topicSettings) {
         List<NodeLife> running = lives();
         if (!isQuorum(running)) {
-            throw new IllegalStateException("no topic can be made while " + (nodes.size() - running.size()) + " of "
-                    + nodes.size() + " nodes are down: restart() first");
+            throw new IllegalStateException("cannot create a topic while " + (nodes.size() - running.size()) + " of "
+                    + nodes.size() + " nodes are down: call restart() first");
         }
         running.getFirst().createTopic(name, partitions, topicSettings);
         awaitTopic(name);

@@ -26,7 +26,9 @@ public final class NodeClock {
     /// Lets `time` pass. What fell due has begun when this returns; what it has to write or delete may take a moment.
     /// It waits for the next heartbeat of each group member, up to `heartbeat.interval.ms` in a classic group.
     public synchronized void advance(Duration time) {
-        if (time.isNegative()) throw new IllegalArgumentException("time passes forwards: set(...) goes back");
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the clock cannot advance by a negative time: use set(...) to go back");
+        }
         aheadMs = Math.addExact(aheadMs, time.toMillis());
         List<NodeLife> lives = running.get();
         try {
@@ -40,7 +42,7 @@ public final class NodeClock {
 
     /// Puts the clock to `time`. Forwards that is [#advance]; backwards only the date changes, and no deadline moves.
     public synchronized void set(Instant time) {
-        if (time.isBefore(Instant.EPOCH)) throw new IllegalArgumentException("Kafka's time begins in 1970: " + time);
+        if (time.isBefore(Instant.EPOCH)) throw new IllegalArgumentException("the time cannot be before 1970: " + time);
         Duration step = Duration.between(now(), time);
         if (step.isNegative()) aheadMs += step.toMillis();
         else advance(step);

@@ -106,7 +106,8 @@ final class NodeLife {
                 Api.CREATE_TOPICS.versionMax(), controller, answer::complete));
         var made = ((CreateTopicsResponse) outcome(answer, "topic " + name)).topics().getFirst();
         if (made.errorCode() == Errors.NONE) return;
-        throw new IllegalArgumentException("topic '" + name + "' was not made (" + Errors.name(made.errorCode()) + "): "
+        throw new IllegalArgumentException("topic '" + name + "' was not created (" + Errors.name(made.errorCode())
+                + "): "
                 + (made.errorMessage() == null ? Errors.message(made.errorCode()) : made.errorMessage()));
     }
 
@@ -114,7 +115,7 @@ final class NodeLife {
     boolean shows(Predicate<ClusterImage> wanted) {
         var isSo = new CompletableFuture<Boolean>();
         controller.insist(() -> isSo.complete(wanted.test(node.image())));
-        return outcome(isSo, "a look at the cluster");
+        return outcome(isSo, "the cluster metadata");
     }
 
     /// Until it is so, and clients are told.
@@ -147,7 +148,7 @@ final class NodeLife {
             Loop loop = world.loops().data(i);
             var caughtUp = new CompletableFuture<Void>();
             loop.insist(() -> loop.at(world.clock().nowNanos(), () -> caughtUp.complete(null)));
-            outcome(caughtUp, "what fell due");
+            outcome(caughtUp, "the timers that became due");
         }
     }
 
@@ -211,6 +212,6 @@ final class NodeLife {
 
     private IllegalStateException late(String what) {
         return new IllegalStateException("node " + id() + " has waited " + PATIENCE.toSeconds() + " s for " + what
-                + "; the loggers under moldau.broker tell more");
+                + "; see the log output of moldau.broker");
     }
 }

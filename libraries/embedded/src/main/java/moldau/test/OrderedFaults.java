@@ -9,7 +9,7 @@ final class OrderedFaults {
     private final List<OrderedFault> all = new CopyOnWriteArrayList<>();
 
     OrderedFault order(RequestKind kind, long times, OrderedFault.Effect effect) {
-        if (times < 1) throw new IllegalArgumentException("a fault strikes at least once, not " + times + " times");
+        if (times < 1) throw new IllegalArgumentException("a fault must occur at least once, not " + times + " times");
         var fault = new OrderedFault(kind.api(), times, effect);
         all.removeIf(OrderedFault::isOver);
         all.add(fault);

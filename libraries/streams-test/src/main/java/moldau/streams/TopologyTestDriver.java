@@ -175,7 +175,7 @@ public class TopologyTestDriver implements Closeable {
     void pipe(String topic, byte[] key, byte[] value, Headers headers, long timestampMs) {
         boolean known = enqueue(topic, key, value, headers, timestampMs);
         if (!known) {
-            throw new IllegalArgumentException("Nobody reads topic " + topic + ". The topology reads "
+            throw new IllegalArgumentException("No source reads topic " + topic + ". The topology reads "
                     + new TreeSet<>(sub.sourceTopics()) + new TreeSet<>(globalTopics));
         }
         processAll();

@@ -30,7 +30,7 @@ public class AutoOffsetReset {
     /// At the first record that is at most `duration` old.
     public static AutoOffsetReset byDuration(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("Reading begins some time ago, which " + duration + " is not.");
+            throw new IllegalArgumentException("The duration of an offset reset cannot be negative: " + duration + ".");
         }
         return new AutoOffsetReset("by_duration", duration);
     }

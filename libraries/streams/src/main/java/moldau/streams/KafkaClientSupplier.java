@@ -10,7 +10,7 @@ import moldau.client.producer.Producer;
 public interface KafkaClientSupplier {
     /// Not called by an instance, which administers over connections of its own.
     default Admin getAdmin(Map<String, Object> config) {
-        throw new UnsupportedOperationException(getClass().getName() + " makes no administrators");
+        throw new UnsupportedOperationException(getClass().getName() + " does not create Admin clients");
     }
 
     /// One for each thread. It writes results and changelogs.

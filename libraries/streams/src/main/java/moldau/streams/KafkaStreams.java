@@ -204,7 +204,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     private static Duration checked(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is zero or more, not " + timeout);
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout must be zero or more, not " + timeout);
         return timeout;
     }
 
@@ -304,8 +304,8 @@ public class KafkaStreams implements AutoCloseable {
             String storeName, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         return engine.holders(storeName, (topic, count) -> {
             Set<Integer> chosen = partitioner.partitions(topic, key, null, headers, count).orElseThrow(() ->
-                    new IllegalArgumentException("The partitioner leaves the partition to the key's bytes:"
-                            + " ask with the key's serializer"));
+                    new IllegalArgumentException("The partitioner chooses the partition from the serialized key: pass"
+                            + " the key's serializer instead"));
             if (chosen.size() == 1) return chosen.iterator().next();
             throw new IllegalArgumentException("The partitioner sends the key to partitions " + chosen
                     + ", so no single one has it");

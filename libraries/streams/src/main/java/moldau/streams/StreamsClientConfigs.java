@@ -73,7 +73,7 @@ record StreamsClientConfigs(StreamsConfig config) {
             settings.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
             insist(settings, ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
             if (settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG) != null) {
-                LOG.warn("transactional.id is not used: each thread has its own, made of the application's id.");
+                LOG.warn("transactional.id is ignored: each thread derives its own from the application.id.");
             }
             String inFlight = ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
             if (number(settings, inFlight, 1) > IN_FLIGHT_MAX) {
@@ -138,7 +138,7 @@ record StreamsClientConfigs(StreamsConfig config) {
     private static void insist(Map<String, Object> settings, String key, Object needed) {
         Object given = settings.put(key, needed);
         if (given != null && !given.toString().equalsIgnoreCase(needed.toString())) {
-            LOG.warn("{}={} is not obeyed: this application needs {}.", key, given, needed);
+            LOG.warn("{}={} is ignored: this application needs {}.", key, given, needed);
         }
     }
 

@@ -339,7 +339,7 @@ public class StreamsConfig extends AbstractConfig {
         if (asked.equals(Set.of(NO_OPTIMIZATION))) return Set.of();
         if (!all.containsAll(asked)) {
             throw new ConfigException(TOPOLOGY_OPTIMIZATION_CONFIG, config,
-                    "it is 'all', 'none', or a list of " + new TreeSet<>(all));
+                    "it must be 'all', 'none', or a list of " + new TreeSet<>(all));
         }
         return Set.copyOf(asked);
     }

@@ -14,7 +14,7 @@ final class StreamsConfigChecks {
         StreamsConfig.verifyTopologyOptimizationConfigs(config.getString(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG));
         checkTags(config.getClientTags(), config.getList(StreamsConfig.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG));
         if (config.originals().containsKey(StreamsConfig.CLIENT_TAG_PREFIX)) {
-            throw new ConfigException(StreamsConfig.CLIENT_TAG_PREFIX + " lacks the name of a tag behind its dot.");
+            throw new ConfigException(StreamsConfig.CLIENT_TAG_PREFIX + " needs the name of a tag after the dot.");
         }
         if (config.exactlyOnce()) checkTransactionsLastLongEnough(config);
     }

@@ -270,8 +270,8 @@ public class Topology {
     /// Tasks run side by side, so that they cannot share a processor.
     static void checkNew(Supplier<?> supplier) {
         if (supplier.get() == supplier.get()) {
-            throw new IllegalArgumentException(supplier.getClass().getName() + " gives the same processor each time,"
-                    + " but every task needs one of its own. Let get() make a new one, as MyProcessor::new does.");
+            throw new IllegalArgumentException(supplier.getClass().getName() + " returns the same processor each time,"
+                    + " but every task needs its own. Let get() create a new one, as MyProcessor::new does.");
         }
     }
 

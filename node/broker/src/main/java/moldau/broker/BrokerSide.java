@@ -164,8 +164,8 @@ final class BrokerSide {
     private int keptFilesMax() {
         OpenFiles allowed = world.openFiles();
         if (allowed.limit() < FEW_OPEN_FILES) {
-            LOG.warn("This process may have only {} files open. It keeps {} files of logs open, reopens others as "
-                    + "needed, and takes {} connections at a time. For more, raise `ulimit -n` or LimitNOFILE",
+            LOG.warn("This process can have only {} files open. The broker keeps {} log files open, reopens others as"
+                    + " needed, and accepts {} connections at a time. To allow more, raise `ulimit -n` or LimitNOFILE",
                     allowed.limit(), allowed.keptMax(), allowed.connectionsMax());
         }
         int benches = shards.count() * Math.max(1, directories.size());
@@ -312,7 +312,7 @@ final class BrokerSide {
     void markClean(List<LogCloser.Closed> logs, long brokerEpoch, Task marked) {
         world.work().run(this, () -> LogCloser.mark(directories, logs, brokerEpoch),
                 world.loops().controller(), failure -> {
-                    if (failure != null) LOG.error("The stop was not clean", failure);
+                    if (failure != null) LOG.error("The shutdown was not clean", failure);
                     marked.run();
                 });
     }

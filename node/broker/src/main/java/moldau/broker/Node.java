@@ -196,7 +196,8 @@ public final class Node {
             World world, NodeSettings settings, String clusterId, NodePlugins plugins, UnaryOperator<Apis> front) {
         SettingsRefused.unlessProtected(settings);
         if (plugins == NodePlugins.NONE && PluginSettings.hasFolder(settings.settings())) {
-            throw SettingsRefused.because("This node is started without plug-ins, and its settings name their folder.");
+            throw SettingsRefused.because(
+                    "The settings name a plug-in directory, but this node was started without plug-in support.");
         }
         var guards = Guards.of(world, settings, plugins);
         Home home = Home.open(world, settings, clusterId);
@@ -236,7 +237,7 @@ public final class Node {
         metadata.listenTo(metadataLog);
         metadataLog.courier(elsewhere.courier());
         metadataLog.onBroken(why -> {
-            LOG.error("The metadata cannot be used: this node cannot go on", why);
+            LOG.error("The cluster metadata cannot be applied, so this node cannot continue", why);
             broken.complete(why);
             ready.completeExceptionally(why);
         });
@@ -252,7 +253,7 @@ public final class Node {
         if (startMsMax > DAY_MS) return;
         long latestNanos = world.clock().nowNanos() + startMsMax * 1_000_000;
         loop.insist(() -> loop.at(latestNanos, () -> ready.completeExceptionally(new IllegalStateException(
-                "The node was not up within server.max.startup.time.ms, which is " + startMsMax))));
+                "The node did not start within server.max.startup.time.ms, which is " + startMsMax))));
     }
 
     /// A controller alone serves as soon as it listens and its plug-ins allow.
@@ -343,7 +344,7 @@ public final class Node {
         broker.offline(directory);
         long tellMsMax = settings.settings().get(BrokerSettings.LOG_DIR_FAILURE_TIMEOUT_MS);
         loop.insist(() -> membership.offline(home.failedIds(), tellMsMax, () -> broken.complete(
-                new IllegalStateException("no controller was told within log.dir.failure.timeout.ms ("
+                new IllegalStateException("no controller could be notified within log.dir.failure.timeout.ms ("
                         + tellMsMax + ") that " + directory + " failed", why))));
         if (last) broken.complete(why);
     }

@@ -14,12 +14,10 @@ public final class NodeRefused extends RuntimeException {
 
     private static String text(short error, String why) {
         if (error != Errors.UNSUPPORTED_VERSION) {
-            return "the controller does not register this broker: " + why
-                    + " (" + Errors.name(error) + ")";
+            return "this broker could not register with the controller: " + why + " (" + Errors.name(error) + ")";
         }
-        return "the cluster uses features that this release does not support: it knows"
-                + " metadata.version up to " + Features.metadataName(Features.METADATA_LATEST)
-                + " (`kafka-features.sh describe` shows the cluster's)."
-                + " Start this node with a newer release, or lower them";
+        return "the cluster uses features that this release does not support: it supports metadata.version up to "
+                + Features.metadataName(Features.METADATA_LATEST) + " (`kafka-features.sh describe` shows the"
+                + " cluster's). Start this node with a newer release, or downgrade the features";
     }
 }

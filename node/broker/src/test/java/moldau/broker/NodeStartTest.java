@@ -64,7 +64,7 @@ class NodeStartTest {
         node.retire(() -> stopped[0] = true);
         universe.run(10_000_000_000L);
 
-        assertEquals("the controller does not register this broker: no controller has registered it"
+        assertEquals("this broker could not register with the controller: no controller has registered it"
                 + " within 2000 ms (REQUEST_TIMED_OUT)", why.getMessage());
         assertTrue(stopped[0]);
     }
@@ -88,7 +88,7 @@ class NodeStartTest {
         assertFalse(node.ready().isDone());
         universe.run(1_000_000_000L);
         var why = assertThrows(CompletionException.class, node.ready()::join).getCause();
-        assertEquals("The node was not up within server.max.startup.time.ms, which is 2000",
+        assertEquals("The node did not start within server.max.startup.time.ms, which is 2000",
                 why.getMessage());
     }
 }

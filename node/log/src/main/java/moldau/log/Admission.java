@@ -48,11 +48,11 @@ final class Admission {
     }
 
     private static Appended checkClient(Batch batch, LogSettings settings, long nowMs) {
-        if (batch.isControl()) return invalid("clients do not write control batches");
+        if (batch.isControl()) return invalid("clients cannot write control batches");
         if (batch.baseOffset() != 0) {
             return invalid("base offset " + batch.baseOffset() + ": expected 0");
         }
-        if (batch.hasDeleteHorizon()) return invalid("clients do not set a delete horizon");
+        if (batch.hasDeleteHorizon()) return invalid("clients cannot set a delete horizon");
         if (batch.hasProducerId() && (batch.baseSequence() < 0 || batch.producerEpoch() < Batch.NO_PRODUCER_EPOCH)) {
             return invalid("producer " + batch.producerId() + " with epoch " + batch.producerEpoch()
                 + " and sequence " + batch.baseSequence() + ": expected 0 or more");
@@ -60,7 +60,7 @@ final class Admission {
         if (settings.appendTime()) return null;
         if (batch.isAppendTime()) {
             return new Appended.Invalid(Appended.Invalid.Kind.TIMESTAMP,
-                "append time in a batch for a topic of CreateTime");
+                "the batch uses LogAppendTime, but the topic uses CreateTime");
         }
         long behindMs = nowMs - batch.baseTimestamp();
         long aheadMs = batch.maxTimestamp() - nowMs;

@@ -45,7 +45,7 @@ final class CheckpointText {
     /// Nothing but blank may follow the last entry.
     void end() {
         if (!text.substring(at).isBlank()) {
-            throw new Malformed("checkpoint goes on after its entries");
+            throw new Malformed("checkpoint has data after its entries");
         }
     }
 

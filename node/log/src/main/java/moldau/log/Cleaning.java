@@ -321,7 +321,7 @@ public final class Cleaning {
     }
 
     private static DiskFault rotten(Segment view, int position) {
-        return new DiskFault(DiskFault.Kind.ROTTEN, view.log.path + " has no good batch at " + position, null);
+        return new DiskFault(DiskFault.Kind.ROTTEN, view.log.path + " has no valid batch at " + position, null);
     }
 
     private boolean isNewestOfProducer(Batch batch) {

@@ -81,6 +81,6 @@ public final class ClosedSegment {
     }
 
     private DiskFault rotten(int position) {
-        return new DiskFault(DiskFault.Kind.ROTTEN, file + " has no good batch at " + position, null);
+        return new DiskFault(DiskFault.Kind.ROTTEN, file + " has no valid batch at " + position, null);
     }
 }

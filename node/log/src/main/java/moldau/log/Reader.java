@@ -24,7 +24,7 @@ final class Reader {
         if (offset >= Math.min(upTo, log.endOffset())) return null;
         Damage damage = log.health().damage();
         if (damage != null && damage.holds(offset)) {
-            throw new DiskFault(DiskFault.Kind.ROTTEN, "damaged at offset " + offset, null);
+            throw new DiskFault(DiskFault.Kind.ROTTEN, "corrupt at offset " + offset, null);
         }
         int i = segments.floor(offset);
         int position = position(i, offset);

@@ -88,7 +88,7 @@ public final class SegmentIndexes {
     /// @throws Malformed if the bytes are no index of transactions
     public static List<AbortedTransaction> aborted(ByteBuffer bytes) {
         var all = new ArrayList<AbortedTransaction>();
-        if (!TxnIndex.decode(bytes.duplicate(), all)) throw new Malformed("a damaged index of transactions");
+        if (!TxnIndex.decode(bytes.duplicate(), all)) throw new Malformed("a corrupt transaction index");
         return all;
     }
 

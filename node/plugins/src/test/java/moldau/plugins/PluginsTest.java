@@ -440,7 +440,7 @@ class PluginsTest {
         assertNoStart("it needs the class acme.teams.Teams", policy, "acme.house.House$Needy");
         assertNoStart("no plug-in in", "listener.name.plaintext.principal.builder.class", "acme.Nowhere");
         assertNoStart("which is not a directory", "moldau.plugins", dir.resolve("nowhere").toString());
-        assertNoStart("loads none unless moldau.plugins", "moldau.plugins", "", "authorizer.class.name",
+        assertNoStart("loads plug-ins only if moldau.plugins", "moldau.plugins", "", "authorizer.class.name",
                 "acme.teams.Teams$Rules");
 
         Path other = Files.createDirectory(dir.resolve("other"));

@@ -73,7 +73,7 @@ class EveryClientSettingTest {
             new KafkaShareConsumer<>(Map.<String, Object>of(key, "1", "group.id", "g")).close();
             return false;
         } catch (ConfigException refused) {
-            return refused.getMessage().startsWith("Leave out " + key);
+            return refused.getMessage().startsWith("Remove " + key);
         }
     }
 

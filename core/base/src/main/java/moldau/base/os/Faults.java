@@ -18,7 +18,7 @@ final class Faults {
         DiskFault.Kind kind = kind(e, file, wanted);
         String why = switch (kind) {
             case FULL -> "no space is left; free some, or lower retention";
-            case MISSING -> "it is not there";
+            case MISSING -> "it does not exist";
             case LOCKED -> "another process holds it";
             case BROKEN, ROTTEN -> e instanceof AccessDeniedException
                     ? "permission denied for user " + System.getProperty("user.name")

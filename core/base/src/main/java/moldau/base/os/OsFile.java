@@ -123,7 +123,7 @@ final class OsFile implements Disk.File {
         try {
             Room.reserve(real, size);
         } catch (IOException e) {
-            throw Faults.of(e, "set room aside for", real, size);
+            throw Faults.of(e, "reserve space for", real, size);
         }
     }
 
@@ -132,7 +132,7 @@ final class OsFile implements Disk.File {
         try {
             Room.release(real, channel.size());
         } catch (IOException e) {
-            throw Faults.of(e, "give room back of", real, 0);
+            throw Faults.of(e, "release the reserved space of", real, 0);
         }
     }
 

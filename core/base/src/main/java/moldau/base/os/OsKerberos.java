@@ -44,7 +44,7 @@ final class OsKerberos implements Kerberos {
         try {
             return new KerberosPrincipal(name);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the principal '" + name + "' is none: " + e.getMessage()
+            throw new IllegalArgumentException("'" + name + "' is not a valid principal: " + e.getMessage()
                     + "; expected one such as kafka/host@REALM", e);
         }
     }
@@ -58,8 +58,8 @@ final class OsKerberos implements Kerberos {
         }
         KeyTab found = KeyTab.getInstance(principal, file);
         if (found.getKeys(principal).length > 0) return found;
-        throw new IllegalArgumentException("the keytab " + file + " has no key for " + principal
-                + ": `klist -k " + file + "` says what it has");
+        throw new IllegalArgumentException("the keytab " + file + " has no key for " + principal + ": `klist -k " + file
+                + "` lists its keys");
     }
 
     /// The JDK reads the file again when it has changed, so keys may be exchanged while a node runs.
@@ -92,13 +92,13 @@ final class OsKerberos implements Kerberos {
             module.login();
             module.commit();
         } catch (LoginException e) {
-            throw new Malformed("Kerberos gives no ticket" + (options.containsKey("principal")
+            throw new Malformed("Kerberos issued no ticket" + (options.containsKey("principal")
                     ? " to " + options.get("principal") : "") + ": " + reason(e));
         }
         for (KerberosTicket each : subject.getPrivateCredentials(KerberosTicket.class)) {
             if (each.getServer().getName().startsWith("krbtgt/")) return new Held(subject, each);
         }
-        throw new Malformed("Kerberos gives no ticket that others could be asked for by");
+        throw new Malformed("Kerberos issued no ticket-granting ticket");
     }
 
     /// What went wrong at the bottom, where the JDK says it.

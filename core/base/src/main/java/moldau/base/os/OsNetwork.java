@@ -75,7 +75,7 @@ final class OsNetwork implements Network {
             return listener;
         } catch (UnknownHostException e) {
             throw new NetworkFault("cannot listen on " + at + ": host '" + at.host()
-                    + "' is not known here; name an address of this machine", e);
+                    + "' cannot be resolved; use an address of this machine", e);
         } catch (IOException e) {
             if (channel != null) OsConnection.shut(channel);
             throw new NetworkFault("cannot listen on " + at + ": " + e.getMessage()

@@ -39,7 +39,7 @@ final class Page {
         if (status != OK) throw new IOException("answered " + status);
         try (InputStream in = connection.getInputStream()) {
             byte[] page = in.readNBytes(BYTES_MAX + 1);
-            if (page.length > BYTES_MAX) throw new IOException("answered more than " + BYTES_MAX + " bytes");
+            if (page.length > BYTES_MAX) throw new IOException("responded with more than " + BYTES_MAX + " bytes");
             return page;
         }
     }

@@ -72,8 +72,8 @@ final class Pem {
                     }
                     return key(decrypted(each.bytes, password, where), where);
                 case "RSA PRIVATE KEY", "EC PRIVATE KEY":
-                    throw new GeneralSecurityException("the key in " + where + " is of an old kind ("
-                            + each.label + "): `openssl pkcs8 -topk8` makes the one that is read");
+                    throw new GeneralSecurityException("the key in " + where + " has an unsupported format ("
+                            + each.label + "): convert it to PKCS#8 with `openssl pkcs8 -topk8`");
                 default:
                     break;
             }
@@ -90,7 +90,7 @@ final class Pem {
                 // Of another type, then.
             }
         }
-        throw new GeneralSecurityException("the key in " + where + " is of none of the types " + KEY_TYPES);
+        throw new GeneralSecurityException("the key in " + where + " has none of the supported types " + KEY_TYPES);
     }
 
     private static PKCS8EncodedKeySpec decrypted(byte[] bytes, char[] password, String where)

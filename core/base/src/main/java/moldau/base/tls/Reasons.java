@@ -17,9 +17,9 @@ final class Reasons {
             case CertificateExpiredException _ -> "its certificate has expired (" + said + ")";
             case CertificateNotYetValidException _ -> "its certificate is not valid yet (" + said + ")";
             case CertPathBuilderException _ ->
-                    "its certificate was issued by nobody in our truststore (" + said + ")";
+                    "its certificate was not issued by a CA in the local truststore (" + said + ")";
             default -> said.endsWith("Empty client certificate chain")
-                    ? "it shows no certificate of an authority in our truststore" : alert(said);
+                    ? "it presented no certificate from a CA in the local truststore" : alert(said);
         };
     }
 
@@ -31,9 +31,9 @@ final class Reasons {
         return switch (alert) {
             case "bad_certificate", "certificate_required", "certificate_unknown", "unknown_ca",
                 "certificate_expired", "unsupported_certificate" ->
-                    "it does not accept our certificate, or misses one (" + alert + ")";
-            case "protocol_version" -> "it speaks no TLS version that we may (" + alert + ")";
-            case "handshake_failure" -> "it and we have no cipher suite in common, or it wants a certificate of ours ("
+                    "it rejected the local certificate, or requires one (" + alert + ")";
+            case "protocol_version" -> "it supports none of the enabled TLS versions (" + alert + ")";
+            case "handshake_failure" -> "there is no cipher suite in common, or it requires a client certificate ("
                     + alert + ")";
             default -> "it refused the handshake (" + alert + ")";
         };

@@ -194,7 +194,10 @@ final class TlsConnection implements Connection, Connection.Events {
         ByteBuffer in = sealed.orNew(Sealed.RECORD_BYTES).flip();
         if (!spokeTls) {
             spokeTls = in.get(0) == HANDSHAKE || in.get(0) == ALERT;
-            if (!spokeTls) throw new SSLException("it does not speak TLS here but something else, such as plain text");
+            if (!spokeTls) {
+                throw new SSLException(
+                        "it sent data that is not TLS; check that both sides use the same security protocol");
+            }
         }
         ByteBuffer out = opened.orNew(user == null ? Sealed.PLAIN_BYTES : READ_BYTES);
         SSLEngineResult result;
@@ -463,7 +466,7 @@ final class TlsConnection implements Connection, Connection.Events {
         if (over) return;
         over = true;
         unsealed.clear();
-        if (user == null && trouble.isEmpty()) trouble = "ended during the TLS handshake";
+        if (user == null && trouble.isEmpty()) trouble = "the connection was closed during the TLS handshake";
         closed(reason);
     }
 

@@ -87,7 +87,8 @@ public final class TlsIdentity implements TlsEngines {
         try {
             factory.init(keys.store(), keys.password());
         } catch (GeneralSecurityException e) {
-            throw new GeneralSecurityException("the key cannot be had from its store: is ssl.key.password right?", e);
+            throw new GeneralSecurityException("the key cannot be read from the keystore: is ssl.key.password right?",
+                    e);
         }
         return factory.getKeyManagers();
     }

@@ -54,7 +54,7 @@ final class Unsealed {
         private static final long serialVersionUID = 1;
 
         Cut() {
-            super("a file was cut while it was sent", null, false, false);
+            super("a file was truncated while it was being sent", null, false, false);
         }
     }
 

@@ -49,14 +49,14 @@ final class HandshakeTest {
         meet(key(OURS, NODE.expired()), ClientCertificate.NONE, Map.of());
 
         assertTrue(atClient.startsWith("its certificate has expired"), atClient);
-        assertTrue(atListener.startsWith("it does not accept our certificate"), atListener);
+        assertTrue(atListener.startsWith("it rejected the local certificate"), atListener);
     }
 
     @Test
     void aCertificateOfStrangersIsRefused() {
         meet(key(STRANGERS, NODE), ClientCertificate.NONE, Map.of());
 
-        assertTrue(atClient.startsWith("its certificate was issued by nobody in our truststore"), atClient);
+        assertTrue(atClient.startsWith("its certificate was not issued by a CA in the local truststore"), atClient);
     }
 
     @Test
@@ -76,10 +76,10 @@ final class HandshakeTest {
         assertEquals("CN=alice,O=Works", certified);
 
         meet(key(OURS, NODE), ClientCertificate.REQUIRED, key(STRANGERS, Wish.of("CN=alice")));
-        assertTrue(atListener.startsWith("it shows no certificate of an authority in our truststore"), atListener);
+        assertTrue(atListener.startsWith("it presented no certificate from a CA in the local truststore"), atListener);
 
         meet(key(OURS, NODE), ClientCertificate.REQUIRED, Map.of());
-        assertTrue(atListener.startsWith("it shows no certificate of an authority in our truststore"), atListener);
+        assertTrue(atListener.startsWith("it presented no certificate from a CA in the local truststore"), atListener);
     }
 
     /// Lets a client come to a listener and waits until both know what became of it.

@@ -119,7 +119,7 @@ public final class Batch {
         assert limit <= buffer.capacity() : limit;
         int size = sizeAt(buffer, position, limit);
         if (size < 0 || limit - position < headerSize(buffer, position, limit)) {
-            throw new Malformed("batch header cut off: " + (limit - position) + " bytes");
+            throw new Malformed("batch header is truncated: " + (limit - position) + " bytes");
         }
         this.buffer = buffer;
         this.start = position;

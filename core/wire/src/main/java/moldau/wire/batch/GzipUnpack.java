@@ -60,7 +60,7 @@ final class GzipUnpack implements Unpack {
         crc.update(into.array(), into.arrayOffset() + before, count);
         if (count == 0 && !inflater.finished()) {
             throw new Malformed(inflater.needsDictionary()
-                ? "gzip data wants a dictionary" : "gzip data cut off");
+                ? "gzip data needs a dictionary" : "gzip data is truncated");
         }
     }
 
@@ -116,7 +116,7 @@ final class GzipUnpack implements Unpack {
 
     private void need(int count) {
         if (block.remaining() < count) {
-            throw new Malformed("gzip data cut off");
+            throw new Malformed("gzip data is truncated");
         }
     }
 

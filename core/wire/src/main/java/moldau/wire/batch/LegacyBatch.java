@@ -116,7 +116,7 @@ final class LegacyBatch {
             for (Record r : found) {
                 if (r.offset() < base || r.offset() <= builder.lastOffset()
                         || r.offset() - base > Integer.MAX_VALUE) {
-                    throw new Malformed("offsets inside a compressed message do not rise");
+                    throw new Malformed("offsets inside a compressed message do not increase");
                 }
                 builder.appendAt(r.offset(), r.timestamp(), r.key(), r.value(), List.of());
             }

@@ -135,7 +135,7 @@ final class Lz4Unpack implements Unpack {
 
     private void need(int count) {
         if (block.remaining() < count) {
-            throw new Malformed("lz4 data cut off");
+            throw new Malformed("lz4 data is truncated");
         }
     }
 

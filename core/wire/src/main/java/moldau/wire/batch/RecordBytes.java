@@ -147,7 +147,7 @@ final class RecordBytes {
                 grow(count);
             }
             if (!fill()) {
-                throw new Malformed("records cut off");
+                throw new Malformed("records are truncated");
             }
         }
     }
@@ -172,11 +172,11 @@ final class RecordBytes {
     private void refill() {
         assert position == end : position;
         if (unpack == null) {
-            throw new Malformed("records cut off");
+            throw new Malformed("records are truncated");
         }
         startOver();
         if (!fill()) {
-            throw new Malformed("records cut off");
+            throw new Malformed("records are truncated");
         }
     }
 
@@ -192,7 +192,7 @@ final class RecordBytes {
         end = window.position();
         window.position(0);
         if (before + end > unpackedMax) {
-            throw new Malformed("batch unpacks to more than " + unpackedMax + " bytes");
+            throw new Malformed("batch decompresses to more than " + unpackedMax + " bytes");
         }
         return more;
     }

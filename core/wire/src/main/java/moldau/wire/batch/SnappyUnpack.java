@@ -81,7 +81,7 @@ final class SnappyUnpack implements Unpack {
 
     private void need(int count) {
         if (block.remaining() < count) {
-            throw new Malformed("snappy data cut off");
+            throw new Malformed("snappy data is truncated");
         }
     }
 

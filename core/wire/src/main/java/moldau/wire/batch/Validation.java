@@ -51,7 +51,7 @@ public final class Validation implements AutoCloseable {
         try {
             batches.over(sent);
             if (!batches.next()) {
-                return rejected(Errors.INVALID_RECORD, "no whole batch: expected exactly one");
+                return rejected(Errors.INVALID_RECORD, "incomplete batch: expected exactly one");
             }
         } catch (Malformed e) {
             return rejected(Errors.CORRUPT_MESSAGE, e.getMessage());
@@ -76,7 +76,7 @@ public final class Validation implements AutoCloseable {
     private Validated checkShape(Batch batch, ByteBuffer sent, int produceVersion) {
         if (batch.isLegacy()) {
             return rejected(Errors.INVALID_RECORD,
-                "batch of magic " + batch.magic() + ": only 2 is written");
+                "batch of magic " + batch.magic() + ": only magic 2 can be written");
         }
         int codec = batch.attributes() & Batch.CODEC_MASK;
         if (codec > Codec.ZSTD.id()) {
@@ -113,11 +113,11 @@ public final class Validation implements AutoCloseable {
         }
         int count = batch.recordCount();
         if (count <= 0 || batch.lastOffsetDelta() != count - 1) {
-            return rejected(Errors.INVALID_RECORD, "record count " + count
-                + " and last offset delta " + batch.lastOffsetDelta() + " do not fit");
+            return rejected(Errors.INVALID_RECORD,
+                    "record count " + count + " does not match last offset delta " + batch.lastOffsetDelta());
         }
         if (batch.isControl()) {
-            return rejected(Errors.INVALID_RECORD, "control batches are not for clients to write");
+            return rejected(Errors.INVALID_RECORD, "clients cannot write control batches");
         }
         return checkProducer(batch);
     }
@@ -146,8 +146,8 @@ public final class Validation implements AutoCloseable {
         boolean isPacked = batch.codec() != Codec.NONE;
         for (int index = 0; records.pass(); index++) {
             if (isPacked && records.size() > rules.recordBytesMax()) {
-                throw new Malformed("record " + index + " unpacks to " + records.size() + " bytes: at most "
-                    + rules.recordBytesMax() + " (max.decompressed.message.bytes)");
+                throw new Malformed("record " + index + " decompresses to " + records.size() + " bytes: the limit is "
+                        + rules.recordBytesMax() + " (max.decompressed.message.bytes)");
             }
             long timestamp = records.timestamp();
             consecutive &= records.offsetDelta() == index;
@@ -164,7 +164,7 @@ public final class Validation implements AutoCloseable {
                 }
             } else if (appendTimeSent) {
                 timestampsOff = true;
-                error(index, "append time is for the broker to set");
+                error(index, "only the broker can set the timestamp type LogAppendTime");
             }
         }
     }
@@ -194,7 +194,7 @@ public final class Validation implements AutoCloseable {
         String more = errors.size() == RECORD_ERRORS_MAX ? " or more" : "";
         RecordError first = errors.getFirst();
         return new Rejected(Errors.INVALID_RECORD, errors.size() + more
-            + " records of the batch are refused, record " + first.index() + ": " + first.message(), errors);
+            + " records of the batch were rejected; record " + first.index() + ": " + first.message(), errors);
     }
 
     private Validated accept(Batch batch, Rules rules, long nowMs) {
@@ -223,8 +223,8 @@ public final class Validation implements AutoCloseable {
     private Validated rebuild(
             Batch batch, Rules rules, Codec target, long appendTimeMs, long unpacked) {
         if (unpacked > Rules.REPACKED_BYTES_MAX) {
-            return rejected(Errors.MESSAGE_TOO_LARGE, "batch unpacks to " + unpacked + " bytes and has to be"
-                + " packed again: at most " + Rules.REPACKED_BYTES_MAX);
+            return rejected(Errors.MESSAGE_TOO_LARGE, "batch decompresses to " + unpacked
+                    + " bytes and must be recompressed: the limit is " + Rules.REPACKED_BYTES_MAX);
         }
         records.over(batch, Rules.UNPACKED_BYTES_MAX);
         builder.begin();
@@ -243,8 +243,8 @@ public final class Validation implements AutoCloseable {
     }
 
     private static Rejected tooLarge(int size, Rules rules) {
-        return rejected(Errors.MESSAGE_TOO_LARGE, "batch of " + size
-            + " bytes: at most " + rules.batchBytesMax() + " (max.message.bytes)");
+        return rejected(Errors.MESSAGE_TOO_LARGE,
+                "the batch has " + size + " bytes, but the limit is " + rules.batchBytesMax() + " (max.message.bytes)");
     }
 
     private static Rejected rejected(short error, String message) {

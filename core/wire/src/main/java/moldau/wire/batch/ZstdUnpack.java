@@ -36,7 +36,7 @@ final class ZstdUnpack implements Unpack {
                 throw new Malformed("zstd data: " + e.getMessage());
             }
             if (inFrame && block.position() == taken && into.position() == before) {
-                throw new Malformed("zstd data cut off");
+                throw new Malformed("zstd data is truncated");
             }
         }
         return true;

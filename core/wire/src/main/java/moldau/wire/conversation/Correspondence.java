@@ -99,15 +99,15 @@ public final class Correspondence {
     /// @throws Malformed if this is not that answer: the connection is of no more use
     public Answer answer(ByteBuffer frame) {
         if (count == 0) {
-            throw new Malformed("an answer without a request");
+            throw new Malformed("a response without a request");
         }
         Api api = apis[first];
         int version = versions[first];
         reader.over(frame);
         int id = ResponseHeader.read(reader, api.responseHeaderVersion(version)).correlationId();
         if (id != ids[first]) {
-            throw new Malformed("answer to request " + id + ": expected that to " + ids[first]
-                + ", a " + api.apiName());
+            throw new Malformed("a response to request " + id + ": expected the response to " + ids[first] + ", a "
+                    + api.apiName());
         }
         if (api == Api.API_VERSIONS) version = versionOfOffer(frame, reader.position(), version);
         Response response = api.readResponse(reader, version);

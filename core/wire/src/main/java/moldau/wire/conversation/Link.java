@@ -108,7 +108,7 @@ public final class Link {
     public void ask(Request request, int versionMax, long answerMs, Reply reply) {
         assert loop.isCurrent() : "asked off the loop";
         if (closed || waiting.size() >= manner.waitingMax()) {
-            reply.unanswered(Silence.unreachable(closed ? "closed" : "too much is waiting for " + to));
+            reply.unanswered(Silence.unreachable(closed ? "closed" : "too many requests are waiting for " + to));
             return;
         }
         long now = way.clock().nowNanos();
@@ -264,7 +264,8 @@ public final class Link {
             int version = version(api, asked.versionMax);
             if (version < 0) {
                 asked.reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED,
-                        "the node at " + to + " has no version of " + api.apiName() + " that we know"));
+                        "the node at " + to + " supports no version of " + api.apiName()
+                                + " that this client supports"));
                 return;
             }
             boolean isAnswered = !(asked.request instanceof ProduceRequest produce && produce.acks() == 0);
@@ -332,7 +333,7 @@ public final class Link {
                 else frames.bytes(borrowed);
                 feed();
             } catch (Malformed malformed) {
-                fail(Silence.unreachable(to + " answered what cannot be understood: " + malformed.getMessage()));
+                fail(Silence.unreachable(to + " sent a response that cannot be parsed: " + malformed.getMessage()));
             }
         }
 

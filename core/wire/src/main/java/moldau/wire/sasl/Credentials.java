@@ -37,7 +37,10 @@ public record Credentials(
         }
         if (text.isPresent()) return of(world, settings, mechanism, Jaas.entry(text.get().reveal()));
         Jaas.Entry entry = JaasFile.find(world::file, List.of("KafkaClient"), module(mechanism));
-        if (entry == null) throw new IllegalArgumentException("sasl.jaas.config is missing: it says who logs in");
+        if (entry == null) {
+            throw new IllegalArgumentException(
+                    "sasl.jaas.config is missing: it holds the credentials for authentication");
+        }
         return of(world, settings, mechanism, entry);
     }
 

@@ -100,7 +100,7 @@ interface Exchange {
             Map<String, String> parts = ScramText.read(ScramText.text(challenge));
             if (signature == null) return proof(ScramText.text(challenge), parts);
             if (!MessageDigest.isEqual(signature, ScramText.bytes(parts, "v"))) {
-                throw new Malformed("the other end does not know the password: it is not who it says it is");
+                throw new Malformed("the SCRAM server's signature is wrong, so the server does not know the password");
             }
             return null;
         }
@@ -108,7 +108,7 @@ interface Exchange {
         private byte[] proof(String serverFirst, Map<String, String> parts) {
             String whole = ScramText.part(parts, "r");
             if (!whole.startsWith(nonce) || whole.length() == nonce.length()) {
-                throw new Malformed("the nonce that came back is not ours");
+                throw new Malformed("the SCRAM nonce that came back does not match");
             }
             int iterations = iterations(ScramText.part(parts, "i"));
             byte[] salted = mechanism.salted(credentials.password().reveal(), ScramText.bytes(parts, "s"), iterations);
@@ -122,7 +122,7 @@ interface Exchange {
         private static int iterations(String text) {
             int iterations = text.matches("\\d{1,7}") ? Integer.parseInt(text) : 0;
             if (iterations < ScramMechanism.ITERATIONS_MIN || iterations > 1_000_000) {
-                throw new Malformed("a SCRAM server asks for too few iterations or too many: expected "
+                throw new Malformed("the SCRAM server's iteration count is out of range: expected "
                         + ScramMechanism.ITERATIONS_MIN + " to 1000000");
             }
             return iterations;

@@ -84,7 +84,7 @@ public final class Jaas {
     private Entry entryOf(String module) {
         String flag = String.valueOf(next());
         if (!List.of("required", "requisite", "sufficient", "optional").contains(flag.toLowerCase(Locale.ROOT))) {
-            throw wrong("has no flag such as `required` behind the module's name");
+            throw wrong("has no flag such as `required` after the module's name");
         }
         var options = new LinkedHashMap<String, String>();
         while (true) {
@@ -102,7 +102,7 @@ public final class Jaas {
     }
 
     private void expect(String token) {
-        if (!token.equals(next()) || isQuoted) throw wrong("has no `" + token + "` where one belongs");
+        if (!token.equals(next()) || isQuoted) throw wrong("is missing a `" + token + "`");
     }
 
     private static IllegalArgumentException wrong(String why) {
@@ -159,7 +159,7 @@ public final class Jaas {
             if (each == '\\' && at + 1 < text.length()) each = escaped(text.charAt(++at));
             value.append(each);
         }
-        throw wrong("has quotes that do not end");
+        throw wrong("has an unclosed quote");
     }
 
     private static char escaped(char letter) {

@@ -56,7 +56,7 @@ public final class JsonValue {
             String name = string();
             skip();
             take(':');
-            if (object.containsKey(name)) throw wrong("each name once");
+            if (object.containsKey(name)) throw wrong("no duplicate names");
             object.put(name, value(depth + 1));
             skip();
         }
@@ -82,7 +82,7 @@ public final class JsonValue {
         at++;
         while (peek() != '"') {
             char each = text.charAt(at++);
-            if (each < ' ') throw wrong("no controls in a string");
+            if (each < ' ') throw wrong("no control characters in a string");
             string.append(each == '\\' ? escaped() : each);
         }
         at++;
@@ -106,7 +106,7 @@ public final class JsonValue {
                 at += 4;
                 yield (char) Integer.parseInt(text.substring(at - 4, at), 16);
             }
-            default -> throw wrong("an escape that there is");
+            default -> throw wrong("a valid escape sequence");
         };
     }
 
@@ -141,6 +141,6 @@ public final class JsonValue {
 
     /// Never repeats the text: it may be a secret.
     private Malformed wrong(String expected) {
-        return new Malformed("JSON that is none at character " + at + ": expected " + expected);
+        return new Malformed("malformed JSON at character " + at + ": expected " + expected);
     }
 }

@@ -71,13 +71,13 @@ final class LoggingIn implements Connection.Events {
         switch (response) {
             case SaslHandshakeResponse chosen when chosen.errorCode() == Errors.NONE -> say(new byte[0]);
             case SaslHandshakeResponse refused -> denied(refused.errorCode() == Errors.UNSUPPORTED_SASL_MECHANISM
-                    ? "it lets nobody in by " + credentials.mechanism() + ", but by "
+                    ? "it does not support the SASL mechanism " + credentials.mechanism() + "; it supports "
                             + String.join(", ", refused.mechanisms())
-                    : "it lets everybody in without a log-in: security.protocol asks for one");
+                    : "it does not use SASL authentication, but security.protocol requires it");
             case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> say(next.authBytes());
             case SaslAuthenticateResponse refused -> denied(refused.errorMessage() == null
                     ? Errors.message(refused.errorCode()) : refused.errorMessage());
-            default -> throw new Malformed("an answer that belongs to no log-in");
+            default -> throw new Malformed("an unexpected response during authentication");
         }
     }
 
@@ -121,9 +121,9 @@ final class LoggingIn implements Connection.Events {
         if (over) return;
         try {
             frames.bytes(borrowed);
-            if (!over && !frames.makeRoom()) throw new Malformed("no memory left for an answer");
+            if (!over && !frames.makeRoom()) throw new Malformed("no memory left for a response");
         } catch (Malformed malformed) {
-            denied("it answered a log-in with what cannot be understood: " + malformed.getMessage());
+            denied("its response during authentication cannot be parsed: " + malformed.getMessage());
         }
     }
 

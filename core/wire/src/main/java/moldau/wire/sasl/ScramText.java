@@ -64,7 +64,9 @@ public final class ScramText {
     /// @throws Malformed if it was not written by [#escaped]
     public static String unescaped(String name) {
         String plain = name.replace("=2C", ",").replace("=3D", "=");
-        if (!escaped(plain).equals(name)) throw new Malformed("a name in SCRAM is not escaped as it should be");
+        if (!escaped(plain).equals(name)) {
+            throw new Malformed("a user name in a SCRAM message is not escaped correctly");
+        }
         return plain;
     }
 

@@ -36,8 +36,8 @@ public final class TokenSource implements Bearer.Supplier {
     public static TokenSource of(World world, Settings settings, Map<String, String> options) {
         String url = settings.find(SecuritySettings.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL).orElse("");
         if (url.isEmpty()) {
-            throw new IllegalArgumentException("sasl.oauthbearer.token.endpoint.url is missing: it says who issues "
-                    + "tokens");
+            throw new IllegalArgumentException(
+                    "sasl.oauthbearer.token.endpoint.url is missing: set it to the URL that issues tokens");
         }
         Urls.check("sasl.oauthbearer.token.endpoint.url", url);
         String id = settings.find(SecuritySettings.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_ID)

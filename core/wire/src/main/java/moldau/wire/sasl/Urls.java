@@ -15,7 +15,7 @@ public final class Urls {
     /// @throws IllegalArgumentException if it is not allowed
     public static void check(String key, String url) {
         if (!url.startsWith(FILES) && !url.startsWith("https://") && !url.startsWith("http://")) {
-            throw new IllegalArgumentException(key + " is neither of https, http or file: " + url);
+            throw new IllegalArgumentException(key + " must be an https, http or file URL: " + url);
         }
         List<String> allowed = List.of(System.getProperty(ALLOWED, "").split(","));
         if (allowed.stream().map(String::strip).anyMatch(url::equals)) return;

@@ -11,7 +11,9 @@ public class DeleteTopicsResult {
 
     /// One of them is null.
     protected DeleteTopicsResult(Map<Uuid, KafkaFuture<Void>> byId, Map<String, KafkaFuture<Void>> byName) {
-        if ((byId == null) == (byName == null)) throw new IllegalArgumentException("Topics go by id or by name.");
+        if ((byId == null) == (byName == null)) {
+            throw new IllegalArgumentException("Topics must be given either by id or by name.");
+        }
         this.byId = byId;
         this.byName = byName;
     }

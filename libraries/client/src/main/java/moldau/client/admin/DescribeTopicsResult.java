@@ -12,7 +12,9 @@ public class DescribeTopicsResult {
     /// One of them is null.
     protected DescribeTopicsResult(
             Map<Uuid, KafkaFuture<TopicDescription>> byId, Map<String, KafkaFuture<TopicDescription>> byName) {
-        if ((byId == null) == (byName == null)) throw new IllegalArgumentException("Topics go by id or by name.");
+        if ((byId == null) == (byName == null)) {
+            throw new IllegalArgumentException("Topics must be given either by id or by name.");
+        }
         this.byId = byId;
         this.byName = byName;
     }

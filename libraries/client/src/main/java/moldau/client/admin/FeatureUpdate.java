@@ -3,9 +3,12 @@ package moldau.client.admin;
 /// The level that a feature is to have; 0 turns it off.
 public record FeatureUpdate(short maxVersionLevel, UpgradeType upgradeType) {
     public FeatureUpdate {
-        if (maxVersionLevel < 0) throw new IllegalArgumentException("Levels begin at 0, not " + maxVersionLevel + ".");
+        if (maxVersionLevel < 0) {
+            throw new IllegalArgumentException("A feature level must be 0 or more, not " + maxVersionLevel + ".");
+        }
         if (maxVersionLevel == 0 && upgradeType == UpgradeType.UPGRADE) {
-            throw new IllegalArgumentException("Level 0 turns a feature off, which is a downgrade: say so.");
+            throw new IllegalArgumentException(
+                    "Level 0 turns a feature off, so it needs the upgrade type SAFE_DOWNGRADE or UNSAFE_DOWNGRADE.");
         }
     }
 

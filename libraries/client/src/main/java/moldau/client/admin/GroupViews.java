@@ -46,8 +46,8 @@ final class GroupViews {
             Set<AclOperation> operations) {
         boolean isClassic = group.type() == GroupDescription.Type.CLASSIC;
         if (!group.protocolType().isEmpty() && !group.protocolType().equals("consumer")) {
-            throw new IllegalArgumentException("The group " + group.group() + " is one of " + group.protocolType()
-                    + ", not of consumers: describeClassicGroups() describes it.");
+            throw new IllegalArgumentException("Group " + group.group() + " has the protocol type "
+                    + group.protocolType() + ", so it is not a consumer group. Use describeClassicGroups().");
         }
         return new ConsumerGroupDescription(group.group(), group.protocolType().isEmpty(), members(group),
                 group.assignor(), isClassic ? GroupType.CLASSIC : GroupType.CONSUMER, GroupState.parse(group.state()),

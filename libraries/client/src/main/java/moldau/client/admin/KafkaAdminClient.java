@@ -89,7 +89,9 @@ public class KafkaAdminClient extends AdminClient {
 
     @Override
     public void close(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is 0 or more, not " + timeout + ".");
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("A timeout must be 0 or more, not " + timeout + ".");
+        }
         if (closed.getAndSet(true)) return;
         questions.close(timeout, () -> {
             telemetry.close();

@@ -16,7 +16,7 @@ public class ListConsumerGroupOffsetsResult {
     /// Of the only group that was asked for.
     public KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> partitionsToOffsetAndMetadata() {
         if (futures.size() != 1) {
-            throw new IllegalStateException("Several groups were asked for: say which one is meant.");
+            throw new IllegalStateException("Offsets of several groups were requested. Pass the group id.");
         }
         return futures.values().iterator().next();
     }

@@ -95,7 +95,7 @@ final class Questions {
         Set<K> read = Collections.synchronizedSet(new HashSet<>());
         return one(options, wishes, (key, wish) -> {
             P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
-            if (part == null) throw new UnknownServerException("The answer says nothing of " + key + ".");
+            if (part == null) throw new UnknownServerException("The response does not mention " + key + ".");
             return answer.apply(key, part);
         });
     }
@@ -124,7 +124,7 @@ final class Questions {
         });
         synchronized (this) {
             if (closing) {
-                answer.completeExceptionally(new IllegalStateException("This Admin is closed: make another."));
+                answer.completeExceptionally(new IllegalStateException("This Admin is closed. Create a new one."));
                 return;
             }
             underWay.put(thread, answer);
@@ -184,7 +184,7 @@ final class Questions {
         Runnable finish = () -> {
             await(timeout);
             underWay.forEach((thread, answer) -> {
-                var cut = new TimeoutException("The Admin was closed before the answer came.");
+                var cut = new TimeoutException("The Admin was closed before the response arrived.");
                 if (answer.completeExceptionally(cut)) thread.interrupt();
             });
             last.run();

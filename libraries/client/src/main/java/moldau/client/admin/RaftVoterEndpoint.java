@@ -10,7 +10,7 @@ public record RaftVoterEndpoint(String listener, String host, int port) {
     public RaftVoterEndpoint {
         if (listener == null || listener.isEmpty() || !listener.equals(listener.trim().toUpperCase(Locale.ROOT))) {
             throw new IllegalArgumentException(
-                    "A listener has a name in upper case, without spaces around it, not '" + listener + "'.");
+                    "A listener name must be upper case, without surrounding spaces, not '" + listener + "'.");
         }
         Objects.requireNonNull(host, "host");
     }

@@ -15,7 +15,8 @@ public class RemoveMembersFromConsumerGroupOptions extends AbstractOptions<Remov
 
     public RemoveMembersFromConsumerGroupOptions(Collection<MemberToRemove> members) {
         if (members.isEmpty()) {
-            throw new IllegalArgumentException("Name a member, or take the constructor without members to remove all.");
+            throw new IllegalArgumentException(
+                    "Name at least one member, or use the constructor without members to remove all.");
         }
         this.members = Set.copyOf(members);
     }

@@ -7,6 +7,8 @@ public record SupportedVersionRange(short minVersion, short maxVersion) {
     }
 
     static void check(short min, short max) {
-        if (min < 0 || max < min) throw new IllegalArgumentException(min + " to " + max + " is no range of levels.");
+        if (min < 0 || max < min) {
+            throw new IllegalArgumentException(min + " to " + max + " is not a valid range of feature levels.");
+        }
     }
 }

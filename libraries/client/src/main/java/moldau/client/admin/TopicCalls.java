@@ -50,7 +50,8 @@ final class TopicCalls {
         Refused.check(made.errorCode(), "topic " + name, made.errorMessage(), outcome.throttleTimeMs);
         if (made.topicConfigErrorCode() != Errors.NONE) {
             return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
-                    made.topicConfigErrorCode(), "The topic is made, but the caller may not see its configs."));
+                    made.topicConfigErrorCode(),
+                            "The topic was created, but the caller is not authorized to describe its configs."));
         }
         return new CreateTopicsResult.TopicMetadataAndConfig(TopicViews.uuid(made.topicId()),
                 made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));

@@ -21,7 +21,7 @@ final class UserViews {
                 case UserScramCredentialDeletion it -> deletions.add(
                         new AlterUserScramCredentialsRequest.Deletion(it.user(), it.mechanism().type()));
                 case UserScramCredentialUpsertion it -> upsertions.add(upsertion(it));
-                default -> throw new IllegalArgumentException("Nobody knows how to do a " + each.getClass().getName());
+                default -> throw new IllegalArgumentException("Unsupported operation: " + each.getClass().getName());
             }
         }
         return AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(upsertions).withDeletions(deletions);
@@ -30,9 +30,13 @@ final class UserViews {
     private static AlterUserScramCredentialsRequest.Upsertion upsertion(UserScramCredentialUpsertion wanted) {
         ScramCredentialInfo info = wanted.credentialInfo();
         var mechanism = moldau.wire.ScramMechanism.of(info.mechanism().type());
-        if (mechanism == null) throw new UnsupportedSaslMechanismException("There is no mechanism " + info.mechanism());
+        if (mechanism == null) {
+            throw new UnsupportedSaslMechanismException("Unknown SCRAM mechanism " + info.mechanism());
+        }
         if (wanted.password().length == 0) throw new UnacceptableCredentialException("The password is empty");
-        if (info.iterations() <= 0) throw new UnacceptableCredentialException("Iterations begin at 1");
+        if (info.iterations() <= 0) {
+            throw new UnacceptableCredentialException("The number of iterations must be at least 1");
+        }
         return new AlterUserScramCredentialsRequest.Upsertion(wanted.user(), mechanism.code(), info.iterations(),
                 wanted.salt(), mechanism.salted(
                         new String(wanted.password(), StandardCharsets.UTF_8), wanted.salt(), info.iterations()));

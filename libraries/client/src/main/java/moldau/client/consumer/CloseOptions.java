@@ -21,7 +21,8 @@ public class CloseOptions {
 
     private CloseOptions(Duration timeout, GroupMembershipOperation operation) {
         this.timeout = timeout;
-        this.operation = Objects.requireNonNull(operation, "The operation is null: DEFAULT leaves the choice.");
+        this.operation = Objects.requireNonNull(operation,
+                "The operation cannot be null. Use DEFAULT to let the consumer choose.");
     }
 
     public static CloseOptions timeout(Duration timeout) {

@@ -159,8 +159,8 @@ public final class ConsumerConfig extends AbstractConfig {
         List<String> idle = (protocol.equalsIgnoreCase(GroupProtocol.CLASSIC.name()) ? NOT_CLASSIC : NOT_CONSUMER)
                 .stream().filter(name -> !Objects.toString(given.get(name), "").isBlank()).toList();
         if (idle.isEmpty()) return;
-        throw new ConfigException("Leave out " + String.join(", ", idle) + ": a consumer with "
-                + GROUP_PROTOCOL_CONFIG + "=" + protocol + " has no use for it.");
+        throw new ConfigException("Remove " + String.join(", ", idle) + ": a consumer with " + GROUP_PROTOCOL_CONFIG
+                + "=" + protocol + " does not use it.");
     }
 
     /// All names that the client knows.

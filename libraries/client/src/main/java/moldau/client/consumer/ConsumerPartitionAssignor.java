@@ -70,7 +70,7 @@ public interface ConsumerPartitionAssignor {
 
         public static RebalanceProtocol forId(byte id) {
             for (RebalanceProtocol each : values()) if (each.id == id) return each;
-            throw new IllegalArgumentException("No protocol of rebalancing has the id " + id);
+            throw new IllegalArgumentException("No rebalance protocol has the id " + id);
         }
     }
 

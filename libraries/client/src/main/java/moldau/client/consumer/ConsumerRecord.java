@@ -42,9 +42,9 @@ public class ConsumerRecord<K, V> {
             String topic, int partition, long offset, long timestamp, TimestampType timestampType,
             int serializedKeySize, int serializedValueSize, K key, V value, Headers headers,
             Optional<Integer> leaderEpoch, Optional<Short> deliveryCount) {
-        if (topic == null) throw new IllegalArgumentException("A record has a topic, not null");
+        if (topic == null) throw new IllegalArgumentException("A record's topic cannot be null");
         if (headers == null) {
-            throw new IllegalArgumentException("A record has headers, if only empty ones, not null");
+            throw new IllegalArgumentException("A record's headers cannot be null");
         }
         this.topic = topic;
         this.partition = partition;

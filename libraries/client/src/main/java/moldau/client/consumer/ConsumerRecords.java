@@ -41,7 +41,7 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
     }
 
     public Iterable<ConsumerRecord<K, V>> records(String topic) {
-        if (topic == null) throw new IllegalArgumentException("There is no topic null");
+        if (topic == null) throw new IllegalArgumentException("The topic cannot be null");
         return () -> records.entrySet().stream()
                 .filter(each -> each.getKey().topic().equals(topic))
                 .flatMap(each -> each.getValue().stream()).iterator();

@@ -15,7 +15,9 @@ public enum GroupProtocol {
 
     /// By its name in the setting `group.protocol`, in any case.
     public static GroupProtocol of(String name) {
-        if (name == null) throw new IllegalArgumentException("A group protocol is classic or consumer, not null");
+        if (name == null) {
+            throw new IllegalArgumentException("The group protocol must be classic or consumer, not null");
+        }
         return valueOf(name.toUpperCase(Locale.ROOT));
     }
 }

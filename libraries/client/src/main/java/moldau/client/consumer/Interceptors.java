@@ -22,7 +22,7 @@ final class Interceptors<K, V> {
             try {
                 now = each.onConsume(now);
             } catch (Exception e) {
-                LOG.warn("{} failed before records were returned", each.getClass().getName(), e);
+                LOG.warn("{} failed in onConsume()", each.getClass().getName(), e);
             }
         }
         return now;
@@ -33,7 +33,7 @@ final class Interceptors<K, V> {
             try {
                 each.onCommit(offsets);
             } catch (Exception e) {
-                LOG.warn("{} failed when it heard of a commit", each.getClass().getName(), e);
+                LOG.warn("{} failed in onCommit()", each.getClass().getName(), e);
             }
         }
     }

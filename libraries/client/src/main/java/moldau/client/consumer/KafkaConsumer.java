@@ -274,7 +274,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, long offset) {
-        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
+        if (offset < 0) throw new IllegalArgumentException("An offset cannot be negative: " + offset);
         user.run(() -> engine.seek(partition, offset));
     }
 
@@ -405,7 +405,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             Map<TopicPartition, Long> timestampsToSearch, Duration timeout) {
         timestampsToSearch.forEach((partition, timestamp) -> {
             if (timestamp < 0) {
-                throw new IllegalArgumentException("A time is not negative: " + timestamp + " for " + partition);
+                throw new IllegalArgumentException("A timestamp cannot be negative: " + timestamp + " for "
+                        + partition);
             }
         });
         return user.use(() -> questions.offsets(timestampsToSearch, timeout));

@@ -75,7 +75,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private KafkaShareConsumer(Given given, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
         ShareConsumerConfig.check(given.values());
         if (!given.has(ConsumerConfig.GROUP_ID_CONFIG)) {
-            throw new KafkaException("A share consumer cannot be made without a group.",
+            throw new KafkaException("A share consumer needs a group.",
                     new InvalidGroupIdException("Set group.id to the name of the share group."));
         }
         this.isExplicit = given.get(ConsumerSettings.SHARE_ACKNOWLEDGEMENT_MODE).equalsIgnoreCase("explicit");
@@ -161,13 +161,13 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         run(() -> {
             if (!isExplicit) {
                 throw new IllegalStateException(
-                        "Each poll accepts the one before: to say more, set share.acknowledgement.mode=explicit.");
+                        "In implicit mode, each poll accepts the records of the previous one. To acknowledge records"
+                                + " yourself, set share.acknowledgement.mode=explicit.");
             }
             if (engine.acknowledge(partition, offset, isRecord, type.id)) return;
-            throw new IllegalStateException("Offset " + offset + " of " + partition
-                    + " cannot be acknowledged so: it is"
-                    + (isRecord ? " no record of the last poll" : " not why the last poll threw")
-                            + ", or has been sent.");
+            throw new IllegalStateException("Offset " + offset + " of " + partition + " cannot be acknowledged this"
+                    + " way: it is" + (isRecord ? " not a record of the last poll"
+                    : " not the record that made the last poll throw") + ", or its acknowledgement was already sent.");
         });
     }
 

@@ -13,8 +13,9 @@ public class LogTruncationException extends OffsetOutOfRangeException {
 
     public LogTruncationException(
             Map<TopicPartition, Long> fetchOffsets, Map<TopicPartition, OffsetAndMetadata> divergentOffsets) {
-        this("What was read before " + fetchOffsets + " is not all in the log any more, which differs from "
-                + divergentOffsets + " on. Seek there, or set auto.offset.reset.", fetchOffsets, divergentOffsets);
+        this("The log was truncated: not all records read before " + fetchOffsets + " still exist, and it diverges at "
+                + divergentOffsets + ". Seek to that offset, or set auto.offset.reset.", fetchOffsets,
+                divergentOffsets);
     }
 
     public LogTruncationException(String message, Map<TopicPartition, Long> fetchOffsets,

@@ -65,7 +65,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void check() {
-        if (closed) throw new IllegalStateException("The consumer is closed: make a new one.");
+        if (closed) throw new IllegalStateException("The consumer is closed. Create a new one.");
     }
 
     @Override
@@ -314,7 +314,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     @Override
     public synchronized void seek(TopicPartition partition, long offset) {
         check();
-        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
+        if (offset < 0) throw new IllegalArgumentException("An offset cannot be negative: " + offset);
         mustBeAssigned(partition);
         positions.put(partition, offset);
     }

@@ -132,6 +132,6 @@ public class MockShareConsumer<K, V> implements ShareConsumer<K, V> {
     public void wakeup() {}
 
     private void checkOpen() {
-        if (isClosed) throw new IllegalStateException("The consumer is closed: make a new one.");
+        if (isClosed) throw new IllegalStateException("The consumer is closed. Create a new one.");
     }
 }

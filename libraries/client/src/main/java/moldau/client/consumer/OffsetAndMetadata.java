@@ -25,7 +25,7 @@ public class OffsetAndMetadata implements Serializable {
     }
 
     public OffsetAndMetadata(long offset, Optional<Integer> leaderEpoch, String metadata) {
-        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
+        if (offset < 0) throw new IllegalArgumentException("An offset cannot be negative: " + offset);
         this.offset = offset;
         this.leaderEpoch = leaderEpoch.orElse(null);
         this.metadata = metadata == null ? "" : metadata;

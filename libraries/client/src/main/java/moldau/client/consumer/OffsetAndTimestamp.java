@@ -14,8 +14,8 @@ public final class OffsetAndTimestamp {
     }
 
     public OffsetAndTimestamp(long offset, long timestamp, Optional<Integer> leaderEpoch) {
-        if (offset < 0) throw new IllegalArgumentException("An offset is not negative: " + offset);
-        if (timestamp < 0) throw new IllegalArgumentException("A time is not negative: " + timestamp);
+        if (offset < 0) throw new IllegalArgumentException("An offset cannot be negative: " + offset);
+        if (timestamp < 0) throw new IllegalArgumentException("A timestamp cannot be negative: " + timestamp);
         this.offset = offset;
         this.timestamp = timestamp;
         this.leaderEpoch = leaderEpoch;

@@ -27,7 +27,7 @@ final class Patience {
     private volatile CompletableFuture<?> awaited;
 
     static Duration limited(Duration timeout) {
-        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout is not negative: " + timeout);
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout cannot be negative: " + timeout);
         return timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
     }
 
@@ -75,7 +75,7 @@ final class Patience {
             return answer.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             RuntimeException why = lastFailure.get();
-            throw new moldau.client.common.errors.TimeoutException("The cluster did not tell " + what + " within "
+            throw new moldau.client.common.errors.TimeoutException("The cluster did not return " + what + " within "
                     + timeoutMs + " ms" + (why == null ? "." : ": " + why.getMessage()), why);
         } catch (InterruptedException e) {
             throw new InterruptException(e);

@@ -50,7 +50,7 @@ final class Questions {
     Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> times, Duration timeout) {
         var found = new HashMap<TopicPartition, OffsetAndTimestamp>();
         for (TopicPartition each : times.keySet()) found.put(each, null);
-        var positions = positions(times, timeout, "offsets by times");
+        var positions = positions(times, timeout, "the offsets for the timestamps");
         positions.forEach((partition, at) -> found.put(partition, at.offset() < 0 ? null
                 : new OffsetAndTimestamp(at.offset(), at.timestampMs(), epoch(at.leaderEpoch()))));
         return found;

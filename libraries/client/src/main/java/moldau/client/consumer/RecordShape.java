@@ -103,8 +103,8 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     private static RecordDeserializationException unreadable(DeserializationExceptionOrigin part,
             TopicPartition partition, Batch batch, Records at, Headers headers, Exception why, boolean isShared) {
         String advice = isShared
-                ? "It is released and comes again, unless it is rejected by its offset"
-                : "Each poll tries it again; to go on without it, seek to offset " + (at.offset() + 1);
+                ? "It is released and will be delivered again, unless you reject it by its offset"
+                : "Each poll retries it; to skip it, seek to offset " + (at.offset() + 1);
         return new RecordDeserializationException(part, partition, at.offset(), at.timestamp(), type(batch),
                 wrap(at.keyBytes()), wrap(at.valueBytes()), headers, "The "
                 + part.name().toLowerCase(Locale.ROOT) + " at offset " + at.offset() + " of " + partition

@@ -7,7 +7,7 @@ public class RetriableCommitFailedException extends RetriableException {
     private static final long serialVersionUID = 1L;
 
     public RetriableCommitFailedException(Throwable cause) {
-        this("The offsets were not committed, for a reason that may pass: commit the newest ones again.", cause);
+        this("The offsets were not committed because of a retriable error. Commit the latest offsets again.", cause);
     }
 
     public RetriableCommitFailedException(String message) {

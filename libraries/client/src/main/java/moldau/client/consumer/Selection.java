@@ -27,7 +27,9 @@ final class Selection {
     }
 
     static void checkTopics(Collection<String> topics) {
-        if (topics == null) throw new IllegalArgumentException("The topics are null: give none to read nothing.");
+        if (topics == null) {
+            throw new IllegalArgumentException("The topics cannot be null. Pass an empty collection to unsubscribe.");
+        }
         for (String each : topics) {
             if (each == null || each.isBlank()) throw new IllegalArgumentException("A topic has no name: " + topics);
         }
@@ -50,8 +52,8 @@ final class Selection {
 
     /// For one who reads in one way and asks for another.
     static IllegalStateException mixed() {
-        return new IllegalStateException("A consumer reads by topics, by a pattern or by assigned partitions, never in"
-                + " two of these ways: unsubscribe first.");
+        return new IllegalStateException("Subscribing to topics, subscribing to a pattern and assigning partitions"
+                + " cannot be combined. Call unsubscribe() first.");
     }
 
     void needGroup() {

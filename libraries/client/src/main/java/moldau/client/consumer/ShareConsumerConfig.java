@@ -31,8 +31,8 @@ public class ShareConsumerConfig extends AbstractConfig {
     static void check(Map<String, ?> given) {
         List<String> idle = OF_THE_GROUP.stream().filter(given::containsKey).toList();
         if (idle.isEmpty()) return;
-        throw new ConfigException("Leave out " + String.join(", ", idle) + ": a share consumer has no use for it. Where"
-                + " a share group begins, what it sees and its time-outs are settings of the group, such as"
+        throw new ConfigException("Remove " + String.join(", ", idle) + ": a share consumer does not use it. The start"
+                + " offset, isolation level and timeouts of a share group are group settings, such as"
                 + " share.auto.offset.reset (kafka-configs.sh --entity-type groups).");
     }
 

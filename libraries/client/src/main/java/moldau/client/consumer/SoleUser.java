@@ -17,12 +17,12 @@ final class SoleUser {
     <A> A use(Supplier<A> step) {
         Thread current = Thread.currentThread();
         if (user.get() != current && !user.compareAndSet(null, current)) {
-            throw new ConcurrentModificationException("A consumer is for one thread at a time, and " + user.get()
-                    + " uses this one now. Only wakeup() may come from another.");
+            throw new ConcurrentModificationException("A consumer is not thread-safe, and " + user.get()
+                    + " is using this one now. Only wakeup() can be called from another thread.");
         }
         uses++;
         try {
-            if (closed) throw new IllegalStateException("The consumer is closed: make a new one.");
+            if (closed) throw new IllegalStateException("The consumer is closed. Create a new one.");
             return step.get();
         } catch (Refused | Unreachable e) {
             throw Translation.of(e);

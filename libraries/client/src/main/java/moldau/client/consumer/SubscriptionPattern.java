@@ -7,7 +7,7 @@ public class SubscriptionPattern {
     private final String pattern;
 
     public SubscriptionPattern(String pattern) {
-        this.pattern = Objects.requireNonNull(pattern, "A pattern is a text, not null");
+        this.pattern = Objects.requireNonNull(pattern, "The pattern cannot be null");
     }
 
     public String pattern() {

@@ -35,6 +35,6 @@ public final class BootstrapAddresses {
         } catch (IllegalArgumentException _) {
             // The port is out of range, which the message below covers.
         }
-        throw new IllegalArgumentException("bootstrap.servers has '" + text + "' where a host:port belongs");
+        throw new IllegalArgumentException("bootstrap.servers contains '" + text + "', which is not a host:port");
     }
 }

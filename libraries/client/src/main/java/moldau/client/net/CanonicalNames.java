@@ -23,7 +23,7 @@ final class CanonicalNames {
             }
             return found;
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("bootstrap.servers: the name " + alias.host() + " is not known here");
+            throw new IllegalArgumentException("bootstrap.servers: the name " + alias.host() + " cannot be resolved");
         }
     }
 }

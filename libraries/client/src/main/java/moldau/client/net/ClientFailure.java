@@ -50,7 +50,7 @@ public final class ClientFailure {
     /// Fails the client for an error that was caught outside a task of its event loop.
     public void report(Error cause) {
         if (world != null) world.fail(cause);
-        else LOG.error("Client '{}' has met an error", clientId, cause);
+        else LOG.error("Client '{}' had an unexpected error", clientId, cause);
     }
 
     /// @param listener runs after a failure, when the event loop has stopped; again if it runs out of memory

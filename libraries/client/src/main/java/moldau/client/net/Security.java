@@ -28,7 +28,7 @@ final class Security {
             case "SASL_PLAINTEXT" -> new SaslNetwork(plain(world, settings), world, credentials(world, settings));
             case "SASL_SSL" -> new SaslNetwork(
                     encrypted(world, settings), world, credentials(world, settings));
-            default -> throw new IllegalArgumentException("security.protocol " + protocol + " is none");
+            default -> throw new IllegalArgumentException("security.protocol " + protocol + " is not valid");
         };
     }
 

@@ -107,7 +107,7 @@ final class SecurityPlugins {
         Object found = values.get(setting.key()) instanceof Class<?> given ? given : NamedClass.find(name);
         if (found != null) return NamedClass.instance(NamedClass.of(setting.key(), found, kind));
         LoggerFactory.getLogger(SecurityPlugins.class).warn(
-                "{} names {}, which is not on the class path: the client does without it.", setting.key(), name);
+                "{} names {}, which is not on the class path. The client continues without it.", setting.key(), name);
         return null;
     }
 

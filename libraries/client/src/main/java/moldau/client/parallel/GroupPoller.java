@@ -84,7 +84,8 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
             handlers.tell(schedule -> unknown.forEach(each -> schedule.assign(each, committed.get(each))));
             unknown.clear();
         } catch (RetriableException e) {
-            LOG.warn("What is committed of {} is not known yet, so they wait: {}", unknown, e.getMessage());
+            LOG.warn("The committed offsets of {} are not known yet, so these partitions wait: {}", unknown,
+                    e.getMessage());
         }
     }
 
@@ -139,7 +140,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
             if (failure == null) return;
             sent.clear();
             if (failure instanceof OffsetMetadataTooLarge && shorten(news)) return;
-            if (passes(failure)) LOG.info("A commit has failed, and the next will make up for it: {}",
+            if (passes(failure)) LOG.info("An offset commit failed; the next commit will include its offsets: {}",
                     failure.toString());
             else handlers.fail(failure);
         });
@@ -154,8 +155,9 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
     private boolean shorten(Map<TopicPartition, OffsetAndMetadata> refused) {
         int chars = refused.values().stream().mapToInt(each -> each.metadata().length()).max().orElse(0);
         int limit = handlers.ask(schedule -> schedule.metadataRefused(chars));
-        LOG.warn("The broker takes no commit with {} characters of metadata. With {} from now on, fewer records are "
-                + "worked on at once; set its offset.metadata.max.bytes to {} to have them all.", chars, limit,
+        LOG.warn("The broker rejects commits with {} characters of metadata. With a limit of {} from now on, fewer"
+                + " records are processed at once. To avoid this, set the broker's offset.metadata.max.bytes to {}.",
+                chars, limit,
                 WorkSchedule.METADATA_CHARS_MAX);
         return chars > 0;
     }
@@ -186,8 +188,8 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
                 if (!shorten(last)) throw e;
             } catch (RuntimeException e) {
                 if (!passes(e)) throw e;
-                LOG.warn("The last commit of {} has failed, so what was done since the one before will be done again: "
-                        + "{}", partitions, e.toString());
+                LOG.warn("The final commit of {} failed, so records processed since the previous commit will be"
+                        + " processed again: {}", partitions, e.toString());
                 return;
             }
         }

@@ -21,7 +21,7 @@ final class Interceptors<K, V> implements AutoCloseable {
             try {
                 now = each.onSend(now);
             } catch (Exception e) {
-                LOG.warn("{} failed before a record of topic {} was sent", each.getClass().getName(),
+                LOG.warn("{} failed in onSend() for a record of topic {}", each.getClass().getName(),
                         record.topic(), e);
             }
         }

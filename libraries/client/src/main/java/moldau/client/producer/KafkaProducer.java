@@ -136,7 +136,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
                 case ConfigException wrong -> wrong;
                 case IllegalArgumentException wrong -> (ConfigException) new ConfigException(wrong.getMessage())
                         .initCause(wrong);
-                default -> new KafkaException("Producer " + clientId + " cannot be made: " + e.getMessage(), e);
+                default -> new KafkaException("Producer " + clientId + " cannot be created: " + e.getMessage(), e);
             };
         }
     }
@@ -158,7 +158,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
             try {
                 each.onUpdate(new ClusterResource(clusterId));
             } catch (RuntimeException e) {
-                LOG.warn("{} failed when it heard of cluster {}", each.getClass().getName(), clusterId, e);
+                LOG.warn("{} failed in onUpdate() for cluster {}", each.getClass().getName(), clusterId, e);
             }
         }
     }
@@ -362,7 +362,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
         if (groupMetadata == null || groupMetadata.generationId() > 0 && groupMetadata.memberId().isEmpty()) {
-            throw new IllegalArgumentException("Offsets need what groupMetadata() of their consumer gives, not "
+            throw new IllegalArgumentException("The offsets need the result of their consumer's groupMetadata(), not "
                     + groupMetadata);
         }
         TransactionDriver transactions = engine.transactions();
@@ -406,7 +406,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     @Override
     public void close(Duration timeout) {
         if (timeout.isNegative()) {
-            throw new IllegalArgumentException("close() waits for no time or more, not for " + timeout);
+            throw new IllegalArgumentException("The timeout of close() cannot be negative: " + timeout);
         }
         boolean wasInterrupted = Thread.currentThread().isInterrupted();
         telemetry.close();
@@ -415,7 +415,9 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
             throw new InterruptException("close() was interrupted; what was not written by then has failed");
         }
-        if (first != null) throw new KafkaException("The producer is closed, but a plug-in of it failed to", first);
+        if (first != null) {
+            throw new KafkaException("The producer is closed, but one of its plug-ins failed to close", first);
+        }
     }
 
     /// @return what the first one threw that failed; null if none did

@@ -112,7 +112,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     @Override
     public synchronized void initTransactions() {
         check(initTransactionException);
-        if (initialized) throw new IllegalStateException("initTransactions() comes once only");
+        if (initialized) throw new IllegalStateException("initTransactions() can be called only once");
         initialized = true;
         inFlight = false;
         committed = false;
@@ -134,7 +134,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     @Override
     public synchronized void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
-        Objects.requireNonNull(groupMetadata, "Offsets need what groupMetadata() of their consumer gives");
+        Objects.requireNonNull(groupMetadata, "The offsets need the result of their consumer's groupMetadata()");
         check(sendOffsetsToTransactionException);
         checkInFlight();
         if (offsets.isEmpty()) return;
@@ -199,7 +199,8 @@ public class MockProducer<K, V> implements Producer<K, V> {
                     : partitioner.partition(record.topic(), record.key(), key, record.value(), value, cluster);
         }
         if (count > 0 && record.partition() >= count) {
-            throw new IllegalArgumentException("Topic " + record.topic() + " has " + count + " partitions, so none "
+            throw new IllegalArgumentException("Topic " + record.topic() + " has " + count
+                    + " partitions, so there is no partition "
                     + record.partition());
         }
         return record.partition();

@@ -129,8 +129,8 @@ public final class ProducerConfig extends AbstractConfig {
                     + ", with acks=all and retries above 0.");
         }
         if (getBoolean(TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG) && isGiven(TRANSACTION_TIMEOUT_CONFIG)) {
-            throw new ConfigException("Leave out " + TRANSACTION_TIMEOUT_CONFIG + ": with "
-                    + TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG + " a transaction waits for its decision for ever.");
+            throw new ConfigException("Remove " + TRANSACTION_TIMEOUT_CONFIG + ": with "
+                    + TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG + " a transaction never times out.");
         }
         if (!isGiven(CLIENT_ID_CONFIG)) {
             changes.put(CLIENT_ID_CONFIG,
@@ -149,7 +149,8 @@ public final class ProducerConfig extends AbstractConfig {
         int inFlight = getInt(MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
         if (inFlight <= IDEMPOTENT_IN_FLIGHT_MAX) return isPossible;
         throw new ConfigException(MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, inFlight,
-                "the most is " + IDEMPOTENT_IN_FLIGHT_MAX + " unless " + ENABLE_IDEMPOTENCE_CONFIG + " is false");
+                "it must be at most " + IDEMPOTENT_IN_FLIGHT_MAX + " unless " + ENABLE_IDEMPOTENCE_CONFIG
+                        + " is false");
     }
 
     private boolean isGiven(String name) {

@@ -22,21 +22,21 @@ final class ProducerFailures {
     static KafkaException ofLookup(RuntimeException thrown) {
         KafkaException why = Translation.of(thrown);
         boolean wasWaitedFor = thrown instanceof Refused refused && Errors.retriable(refused.code());
-        return wasWaitedFor ? new TimeoutException("Waited for max.block.ms in vain: " + why.getMessage(), why) : why;
+        return wasWaitedFor ? new TimeoutException("Timed out after max.block.ms: " + why.getMessage(), why) : why;
     }
 
     static KafkaException ofTransaction(TransactionFailure failure) {
         KafkaException why = cause(failure.why());
         boolean isFenced = why instanceof ProducerFencedException || why instanceof InvalidProducerEpochException;
         if (isFenced || !failure.isEarlier()) return why;
-        return new KafkaException((failure.isFatal() ? "This producer cannot go on; close it and make another: "
+        return new KafkaException((failure.isFatal() ? "This producer has failed; close it and create a new one: "
                 : "This transaction has failed; call abortTransaction(): ") + why.getMessage(), why);
     }
 
     private static KafkaException cause(RuntimeException thrown) {
         if (thrown instanceof Refused refused && isOutOfGroup(refused.code())) {
-            return new CommitFailedException("The group has gone on without the member that these offsets are of;"
-                    + " abort the transaction and poll again: " + refused.getMessage());
+            return new CommitFailedException("The consumer of these offsets is no longer a current member of its"
+                    + " group; abort the transaction and poll again: " + refused.getMessage());
         }
         KafkaException why = Translation.of(thrown);
         // From a transaction's call a time-out means "call me again", which would not help here.

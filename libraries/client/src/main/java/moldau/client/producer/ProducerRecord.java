@@ -19,10 +19,10 @@ public class ProducerRecord<K, V> {
             Iterable<Header> headers) {
         if (topic == null) throw new IllegalArgumentException("A record needs a topic, not null");
         if (timestamp != null && timestamp < 0) {
-            throw new IllegalArgumentException("A timestamp is null or at least 0: " + timestamp);
+            throw new IllegalArgumentException("A timestamp must be null or at least 0: " + timestamp);
         }
         if (partition != null && partition < 0) {
-            throw new IllegalArgumentException("A partition is null or at least 0: " + partition);
+            throw new IllegalArgumentException("A partition must be null or at least 0: " + partition);
         }
         this.topic = topic;
         this.partition = partition;

@@ -102,7 +102,9 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
     /// The nodes, for their clock and for faults.
     public MoldauCluster cluster() {
         MoldauCluster running = cluster;
-        if (running == null) throw new IllegalStateException("the nodes do not run: afterPropertiesSet() starts them");
+        if (running == null) {
+            throw new IllegalStateException("the nodes are not running: afterPropertiesSet() starts them");
+        }
         return running;
     }
 
@@ -129,8 +131,9 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
     @Override
     public void addTopics(NewTopic... wanted) {
         addTopicsWithResults(wanted).forEach((name, failure) -> {
-            if (failure != null) throw new KafkaException("topic '" + name + "' was not made: " + failure.getMessage(),
-                    failure);
+            if (failure != null) {
+                throw new KafkaException("topic '" + name + "' was not created: " + failure.getMessage(), failure);
+            }
         });
     }
 
@@ -145,11 +148,11 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         Map<String, Object> settings = Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, getBrokersAsString());
         for (NewTopic each : wanted) {
             if (each.replicationFactor() > count) {
-                throw new IllegalArgumentException("topic '" + each.name() + "' wants " + each.replicationFactor()
-                        + " replicas of " + count + " nodes");
+                throw new IllegalArgumentException("topic '" + each.name() + "' needs " + each.replicationFactor()
+                        + " replicas, but there are only " + count + " nodes");
             }
             if (topics.contains(each.name())) {
-                throw new IllegalArgumentException("topic '" + each.name() + "' was added before");
+                throw new IllegalArgumentException("topic '" + each.name() + "' was already added");
             }
         }
         var failures = new LinkedHashMap<String, Exception>();
@@ -209,7 +212,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         List<String> unknown = Arrays.stream(names).filter(each -> !topics.contains(each)).toList();
         if (!unknown.isEmpty()) {
             throw new IllegalStateException(unknown + " are not among this broker's topics " + topics
-                    + ": addTopics(...)");
+                    + ": call addTopics(...)");
         }
         Collection<TopicPartition> assigned = subscribe(consumer, List.of(names));
         if (!seekToEnd) {
@@ -235,8 +238,8 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         long deadline = System.nanoTime() + ASSIGNMENT_MAX.toNanos();
         while (!assigned.isDone()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("the consumer got no partition of " + names + " within "
-                        + ASSIGNMENT_MAX.toSeconds() + " s: do others of its group have them all?");
+                throw new IllegalStateException("the consumer was assigned no partition of " + names + " within "
+                        + ASSIGNMENT_MAX.toSeconds() + " s: do other members of its group have them all?");
             }
             consumer.poll(POLL);
         }

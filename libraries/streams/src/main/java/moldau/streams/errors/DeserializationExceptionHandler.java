@@ -26,8 +26,8 @@ public interface DeserializationExceptionHandler extends Configurable {
     @Deprecated
     default DeserializationHandlerResponse handle(moldau.streams.processor.ProcessorContext context,
             ConsumerRecord<byte[], byte[]> record, Exception exception) {
-        throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
-                + " handleError(ErrorHandlerContext, ConsumerRecord, Exception).");
+        throw new UnsupportedOperationException(getClass().getName()
+                + " must implement handleError(ErrorHandlerContext, ConsumerRecord, Exception).");
     }
 
     /// The older form of [Response], without dead letters.

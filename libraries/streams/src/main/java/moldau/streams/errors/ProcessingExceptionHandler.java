@@ -16,8 +16,8 @@ public interface ProcessingExceptionHandler extends Configurable {
     /// The older form of [#handleError].
     @Deprecated
     default ProcessingHandlerResponse handle(ErrorHandlerContext context, Record<?, ?> record, Exception exception) {
-        throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
-                + " handleError(ErrorHandlerContext, Record, Exception).");
+        throw new UnsupportedOperationException(getClass().getName()
+                + " must implement handleError(ErrorHandlerContext, Record, Exception).");
     }
 
     /// The older form of [Response], without dead letters.

@@ -22,8 +22,8 @@ public interface ProductionExceptionHandler extends Configurable {
     /// The oldest form of [#handleError].
     @Deprecated
     default ProductionExceptionHandlerResponse handle(ProducerRecord<byte[], byte[]> record, Exception exception) {
-        throw new UnsupportedOperationException(getClass().getName() + " must say what to do:"
-                + " handleError(ErrorHandlerContext, ProducerRecord, Exception).");
+        throw new UnsupportedOperationException(getClass().getName()
+                + " must implement handleError(ErrorHandlerContext, ProducerRecord, Exception).");
     }
 
     /// A key or a value could not be made bytes.

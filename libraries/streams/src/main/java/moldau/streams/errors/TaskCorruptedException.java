@@ -27,7 +27,7 @@ public class TaskCorruptedException extends StreamsException {
     }
 
     private static String message(Set<TaskId> tasks) {
-        return "Tasks " + tasks + " have stores that cannot be trusted, and restore them from the beginning";
+        return "Tasks " + tasks + " have corrupt stores, and restore them from the beginning";
     }
 
     public Set<TaskId> corruptedTasks() {

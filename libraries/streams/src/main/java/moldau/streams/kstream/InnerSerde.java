@@ -47,7 +47,8 @@ final class InnerSerde {
         try {
             return Long.parseLong(configured.toString().trim());
         } catch (NumberFormatException _) {
-            throw new ConfigException(StreamsConfig.WINDOW_SIZE_MS_CONFIG, configured, "milliseconds belong here");
+            throw new ConfigException(StreamsConfig.WINDOW_SIZE_MS_CONFIG, configured,
+                    "it must be a number of milliseconds");
         }
     }
 }

@@ -74,7 +74,8 @@ public final class JoinWindows extends Windows<Window> {
     /// Not defined: windows of joins lie around records.
     @Override
     public Map<Long, Window> windowsFor(long timestamp) {
-        throw new UnsupportedOperationException("Windows of joins lie around records; no moment has any of its own.");
+        throw new UnsupportedOperationException(
+                "Join windows are relative to records, so windowsFor() is not supported.");
     }
 
     @Override

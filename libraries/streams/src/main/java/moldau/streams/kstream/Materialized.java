@@ -143,7 +143,7 @@ public final class Materialized<K, V, S extends StateStore> {
     public Materialized<K, V, S> withRetention(Duration retention)
             throws IllegalArgumentException {
         if (Millis.of(retention, "retention") < 0) {
-            throw new IllegalArgumentException("Results are kept for 0 ms or longer, not for " + retention);
+            throw new IllegalArgumentException("The retention must be 0 ms or more, not " + retention);
         }
         this.retention = retention;
         return this;

@@ -9,19 +9,20 @@ final class Millis {
 
     static long of(Duration duration, String parameter) {
         if (duration == null) {
-            throw new IllegalArgumentException(parameter + " is null; a duration belongs there.");
+            throw new IllegalArgumentException(parameter + " cannot be null; it must be a duration.");
         }
         try {
             return duration.toMillis();
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException(parameter + " (" + duration + ") has more milliseconds than a long.", e);
+            throw new IllegalArgumentException(parameter + " (" + duration
+                    + ") is too long to convert to milliseconds.", e);
         }
     }
 
     static long grace(Duration duration) {
         long graceMs = of(duration, "afterWindowEnd");
         if (graceMs < 0) {
-            throw new IllegalArgumentException("Late records are taken for 0 ms or longer, not for " + duration);
+            throw new IllegalArgumentException("The grace period must be 0 ms or more, not " + duration);
         }
         return graceMs;
     }

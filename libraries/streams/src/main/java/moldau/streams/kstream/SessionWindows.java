@@ -22,7 +22,9 @@ public final class SessionWindows {
     public static SessionWindows ofInactivityGapAndGrace(
             Duration inactivityGap, Duration afterWindowEnd) {
         long gapMs = Millis.of(inactivityGap, "inactivityGap");
-        if (gapMs < 0) throw new IllegalArgumentException("A gap between sessions is 0 ms or more, not " + gapMs + ".");
+        if (gapMs < 0) {
+            throw new IllegalArgumentException("The inactivity gap must be 0 ms or more, not " + gapMs + ".");
+        }
         return new SessionWindows(gapMs, Millis.grace(afterWindowEnd));
     }
 

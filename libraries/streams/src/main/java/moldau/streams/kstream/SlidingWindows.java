@@ -25,7 +25,7 @@ public final class SlidingWindows {
             throws IllegalArgumentException {
         long differenceMs = Millis.of(timeDifference, "timeDifference");
         if (differenceMs < 0) {
-            throw new IllegalArgumentException("Records of a window are 0 ms or more apart, not " + timeDifference);
+            throw new IllegalArgumentException("The time difference must be 0 ms or more, not " + timeDifference);
         }
         return new SlidingWindows(differenceMs, Millis.grace(grace));
     }

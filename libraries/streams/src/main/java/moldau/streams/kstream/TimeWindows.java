@@ -29,7 +29,7 @@ public final class TimeWindows extends Windows<TimeWindow> {
             throws IllegalArgumentException {
         long sizeMs = Millis.of(size, "size");
         if (sizeMs <= 0) {
-            throw new IllegalArgumentException("A window lasts 1 ms or longer, not " + size);
+            throw new IllegalArgumentException("The window size must be 1 ms or more, not " + size);
         }
         return new TimeWindows(sizeMs, sizeMs, Millis.grace(afterWindowEnd));
     }
@@ -38,8 +38,8 @@ public final class TimeWindows extends Windows<TimeWindow> {
     public TimeWindows advanceBy(Duration advance) {
         long ms = Millis.of(advance, "advance");
         if (ms <= 0 || ms > sizeMs) {
-            throw new IllegalArgumentException("Windows of " + sizeMs + " ms begin every 1 to " + sizeMs
-                    + " ms, not every " + ms + " ms.");
+            throw new IllegalArgumentException("With a window size of " + sizeMs
+                    + " ms, the advance must be between 1 and " + sizeMs + " ms, not " + ms + " ms.");
         }
         return new TimeWindows(sizeMs, ms, graceMs);
     }

@@ -21,11 +21,11 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
     /// The window that begins at this moment.
     public UnlimitedWindows startOn(Instant start) throws IllegalArgumentException {
         if (start == null) {
-            throw new IllegalArgumentException("start is null; a moment belongs there.");
+            throw new IllegalArgumentException("start cannot be null.");
         }
         long ms = start.toEpochMilli();
         if (ms < 0) {
-            throw new IllegalArgumentException("A window begins in 1970 or later, not at " + start);
+            throw new IllegalArgumentException("The window start cannot be before 1970: " + start);
         }
         return new UnlimitedWindows(ms);
     }

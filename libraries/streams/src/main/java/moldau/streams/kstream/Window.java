@@ -11,7 +11,7 @@ public abstract class Window {
     /// @param endMs not before `startMs`
     public Window(long startMs, long endMs) {
         if (startMs < 0) {
-            throw new IllegalArgumentException("A window begins at 0 or later, not at " + startMs);
+            throw new IllegalArgumentException("The window start cannot be negative: " + startMs);
         }
         if (endMs < startMs) {
             throw new IllegalArgumentException(

@@ -54,8 +54,8 @@ public class TaskId implements Comparable<TaskId> {
             return new TaskId(Integer.parseInt(id.substring(0, Math.max(middle, 0))),
                     Integer.parseInt(id.substring(middle + 1)), name);
         } catch (NumberFormatException bad) {
-            throw new TaskIdFormatException("A task is written <sub-topology>_<partition>, as 0_1;"
-                    + " this is none: " + taskIdStr, bad);
+            throw new TaskIdFormatException("A task id has the form <sub-topology>_<partition>, such as 0_1, not: "
+                    + taskIdStr, bad);
         }
     }
 

@@ -44,7 +44,7 @@ public class To {
     /// Not meant for hashing, as in Kafka.
     @Override
     public int hashCode() {
-        throw new UnsupportedOperationException("A To is no key of a map or set.");
+        throw new UnsupportedOperationException("A To cannot be used as a key of a map or set.");
     }
 
     @Override

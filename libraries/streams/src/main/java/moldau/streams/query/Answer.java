@@ -62,14 +62,14 @@ final class Answer<R> implements QueryResult<R> {
     private void requireFailure() {
         if (reason == null) {
             throw new IllegalArgumentException(
-                    "The query has a result, and so no failure. Ask isFailure() first.");
+                    "The query succeeded, so it has no failure. Check isFailure() first.");
         }
     }
 
     @Override
     public R getResult() {
         if (reason != null) {
-            throw new IllegalArgumentException("The query has no result; ask isSuccess() first. It failed with "
+            throw new IllegalArgumentException("The query has no result; check isSuccess() first. It failed with "
                     + reason.name() + ": " + message);
         }
         return result;

@@ -40,6 +40,6 @@ public class PositionBound {
     @Override
     public int hashCode() {
         throw new UnsupportedOperationException(
-                "A position changes, so that it is no key of a map or set.");
+                "A Position is mutable, so it cannot be used as a key of a map or set.");
     }
 }

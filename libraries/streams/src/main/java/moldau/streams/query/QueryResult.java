@@ -14,16 +14,16 @@ public interface QueryResult<R> {
     }
 
     static <R> QueryResult<R> forUnknownQueryType(Query<R> query, StateStore store) {
-        return forFailure(FailureReason.UNKNOWN_QUERY_TYPE, store.getClass().getName() + " answers no "
-                + query.getClass().getName() + ". Ask it a query that is meant for its kind of store.");
+        return forFailure(FailureReason.UNKNOWN_QUERY_TYPE, store.getClass().getName() + " does not support "
+                + query.getClass().getName() + ". Use a query that fits this type of store.");
     }
 
     /// @param partition null if the store has none
     static <R> QueryResult<R> notUpToBound(
             Position currentPosition, PositionBound positionBound, Integer partition) {
         String where = partition == null ? "The store" : "For store partition " + partition + ",";
-        return forFailure(FailureReason.NOT_UP_TO_BOUND, where + " the store has come to "
-                + currentPosition + ", and the query wants " + positionBound + ". Ask again later.");
+        return forFailure(FailureReason.NOT_UP_TO_BOUND, where + " the store has reached position " + currentPosition
+                + ", but the query needs " + positionBound + ". Try again later.");
     }
 
     void addExecutionInfo(String message);

@@ -79,7 +79,7 @@ public class StateQueryRequest<R> {
     public Set<Integer> getPartitions() {
         if (partitions == null) {
             throw new IllegalStateException(
-                    "The request is for all partitions and names none. Ask isAllPartitions() first.");
+                    "The request is for all partitions and names none. Check isAllPartitions() first.");
         }
         return partitions;
     }

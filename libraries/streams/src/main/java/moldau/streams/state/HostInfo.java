@@ -28,8 +28,7 @@ public class HostInfo {
             if (host.isEmpty()) throw new NumberFormatException("no host");
             return new HostInfo(host, Integer.parseInt(endPoint.substring(colon + 1)));
         } catch (NumberFormatException _) {
-            throw new ConfigException("application.server must be host:port, as app-1:8080;"
-                    + " this is not: " + endPoint);
+            throw new ConfigException("application.server must be host:port, such as app-1:8080, not: " + endPoint);
         }
     }
 

@@ -48,10 +48,10 @@ public final class Stores {
         long historyMs = Millis.of(historyRetention, "historyRetention");
         long segmentMs = Millis.of(segmentInterval, "segmentInterval");
         if (historyMs < 0) {
-            throw new IllegalArgumentException("Versions are kept for 0 ms or longer, not for " + historyRetention);
+            throw new IllegalArgumentException("The history retention must be 0 ms or more, not " + historyRetention);
         }
         if (segmentMs < 1) {
-            throw new IllegalArgumentException("A segment covers 1 ms or more, not " + segmentInterval);
+            throw new IllegalArgumentException("The segment interval must be 1 ms or more, not " + segmentInterval);
         }
         return new Supplied.Versions(checked(name), historyMs, segmentMs);
     }
@@ -72,7 +72,7 @@ public final class Stores {
     /// In memory, with at most so many entries: the least recently used go.
     public static KeyValueBytesStoreSupplier lruMap(String name, int maxCacheSize) {
         if (maxCacheSize < 0) {
-            throw new IllegalArgumentException("A store has room for 0 entries or more, not " + maxCacheSize);
+            throw new IllegalArgumentException("The maximum number of entries must be 0 or more, not " + maxCacheSize);
         }
         return new Supplied.Lately(checked(name), maxCacheSize);
     }
@@ -116,9 +116,9 @@ public final class Stores {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         long sizeMs = Millis.of(windowSize, "windowSize");
         if (retentionMs < 0) {
-            throw new IllegalArgumentException("Entries are kept for 0 ms or longer, not for " + retentionMs + " ms.");
+            throw new IllegalArgumentException("The retention must be 0 ms or more, not " + retentionMs + " ms.");
         }
-        if (sizeMs < 0) throw new IllegalArgumentException("A window lasts 0 ms or longer, not " + sizeMs);
+        if (sizeMs < 0) throw new IllegalArgumentException("The window size must be 0 ms or more, not " + sizeMs);
         if (sizeMs > retentionMs) {
             throw new IllegalArgumentException("Store " + name + " would drop windows of " + sizeMs + " ms after "
                     + retentionMs + " ms, before they end. Lengthen its retention.");
@@ -149,7 +149,7 @@ public final class Stores {
             String name, Duration retentionPeriod, Place place, ValueLayout layout) {
         long retentionMs = Millis.of(retentionPeriod, "retentionPeriod");
         if (retentionMs < 0) {
-            throw new IllegalArgumentException("Entries are kept for 0 ms or longer, not for " + retentionMs + " ms.");
+            throw new IllegalArgumentException("The retention must be 0 ms or more, not " + retentionMs + " ms.");
         }
         return new Supplied.Sessions(
                 checked(name), place, layout, retentionMs, Order.BY_KEY).marked();

@@ -18,7 +18,8 @@ import moldau.wire.message.DescribeAclsResponse;
 /// Rules of who may do what, on a node without an authorizer: switched off, in the words that tools
 /// know and take for an answer, where a missing api is an error to them (KIP-140).
 final class AclsOff {
-    private static final String WHY = "No Authorizer is configured.";
+    private static final String WHY = "No Authorizer is configured. To use ACLs, set authorizer.class.name on every"
+            + " node.";
 
     private AclsOff() {}
 

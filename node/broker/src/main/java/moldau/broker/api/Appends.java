@@ -59,7 +59,7 @@ final class Appends {
         } else if (Batch.beginsTransactional(records)) {
             participate(part, partition, records);
         } else if (topic.name().equals(ConditionalBatch.TOPIC) && !endsAsExpected(partition, records)) {
-            part.refuse(ConditionalBatch.NOT_THERE, "another batch came first");
+            part.refuse(ConditionalBatch.NOT_THERE, "another batch was written first");
         } else {
             admitted(part, partition, records);
         }
@@ -161,7 +161,8 @@ final class Appends {
             case Appended.OutOfOrder gap -> part.refuse(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "sequence " + gap.actualSequence() + ", expected " + gap.expectedSequence());
             case Appended.StaleProducerEpoch stale -> part.refuse(Errors.INVALID_PRODUCER_EPOCH,
-                    "producer epoch " + stale.actualEpoch() + ", now " + stale.currentEpoch());
+                    "the producer epoch is " + stale.actualEpoch() + ", but the current epoch is "
+                            + stale.currentEpoch());
             case Appended.Invalid invalid -> part.refuse(code(invalid.kind()), invalid.reason());
             case Appended.Refused no -> {
                 if (no == Appended.Refused.DISK_FULL) refused.noSpace(partition.directory(), partition);

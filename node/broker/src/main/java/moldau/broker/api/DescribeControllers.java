@@ -37,8 +37,8 @@ final class DescribeControllers implements Handler {
         if (image.get().metadataVersion() < Features.METADATA_3_7_IV0) {
             responder.send(DescribeClusterResponse.DEFAULT
                     .withErrorCode(Errors.UNSUPPORTED_VERSION)
-                    .withErrorMessage("Controllers can be asked directly from metadata.version "
-                            + Features.metadataName(Features.METADATA_3_7_IV0) + " on only.")::write);
+                    .withErrorMessage("Requests directly to controllers need metadata.version "
+                            + Features.metadataName(Features.METADATA_3_7_IV0) + " or later.")::write);
             return;
         }
         int operations = body.includeClusterAuthorizedOperations()

@@ -58,7 +58,8 @@ public final class FindCoordinator implements Handler {
             case SHARE -> request.version() >= SHARE_SINCE && SharePartitionKey.isCoordinatorKey(key)
                     ? of(request, image, key, CoordinatorTopics.SHARES)
                     : none(key, Errors.INVALID_REQUEST,
-                            "a share partition is group:topicId:partition, from version 6 on");
+                            "the key of a share partition must be group:topicId:partition, and needs FindCoordinator"
+                                    + " version 6 or later");
             default -> none(key, Errors.INVALID_REQUEST, "unknown coordinator type " + keyType);
         };
     }

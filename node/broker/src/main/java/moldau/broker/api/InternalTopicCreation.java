@@ -57,9 +57,9 @@ final class InternalTopicCreation {
             controller.ask(request.asker(), question, VERSION, shard.loop(),
                     answer -> ended((CreateTopicsResponse) answer, shard.clock().nowMs()));
         }
-        return (forbidden.isEmpty() ? "" : " This user lacks the right to create " + TopologyLayout.some(forbidden)
-                + ".")
-                + (refused.isEmpty() ? "" : " The cluster refuses to make " + TopologyLayout.some(refused) + ".");
+        return (forbidden.isEmpty() ? ""
+                : " This user is not authorized to create " + TopologyLayout.some(forbidden) + ".")
+                + (refused.isEmpty() ? "" : " The cluster refused to create " + TopologyLayout.some(refused) + ".");
     }
 
     private void ended(CreateTopicsResponse answer, long nowMs) {

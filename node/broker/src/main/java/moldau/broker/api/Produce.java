@@ -103,6 +103,6 @@ public final class Produce implements Handler {
         });
         if (posted) return;
         copy.release();
-        part.refuse(Errors.REQUEST_TIMED_OUT, "the partition's loop is overloaded");
+        part.refuse(Errors.REQUEST_TIMED_OUT, "the partition's event loop is overloaded");
     }
 }

@@ -106,7 +106,7 @@ final class Producing {
         Part wrong = null;
         for (Part part : parts) if (part.error != Errors.NONE) wrong = part;
         if (wrong == null) responder.nothing();
-        else responder.close("acks=0 to " + wrong + " ended with error " + wrong.error);
+        else responder.close("a produce request with acks=0 to " + wrong + " failed with error " + wrong.error);
     }
 
     private void done(Part part) {
@@ -219,7 +219,7 @@ final class Producing {
                 baseOffset = -1;
                 // A directory that failed was told of when it did.
                 if (!partition.isGone()) refused.noSpace(partition.directory(), partition);
-                refuse(Errors.KAFKA_STORAGE_ERROR, "the disk is full or broken");
+                refuse(Errors.KAFKA_STORAGE_ERROR, "the disk is full or has failed");
             } else if (wantsAll()) {
                 awaitsReplicas = lastOffset >= partition.log().highWatermark();
                 partition.whenCommitted(lastOffset + 1, this);

@@ -120,8 +120,8 @@ final class SchemaGate {
             if (bytes == null) continue;
             int id = each.read(bytes, headers);
             if (id != SchemaMark.NONE && ids.has(id)) continue;
-            return "its " + each + (id == SchemaMark.NONE ? " names no schema" : " names the schema " + id
-                    + ", which the registry does not have") + " (" + TopicSettings.MOLDAU_SCHEMA_REQUIRED.key() + ")";
+            return "its " + each + (id == SchemaMark.NONE ? " has no schema id" : " has the schema id " + id
+                    + ", which is not in the registry") + " (" + TopicSettings.MOLDAU_SCHEMA_REQUIRED.key() + ")";
         }
         return null;
     }

@@ -41,15 +41,16 @@ record ShareAcknowledgements(SharePartitionKey key, List<Acknowledgement> said, 
 
     private static String complaint(Range range, long from, boolean mayRenew) {
         if (range.first < from || range.last < range.first || range.last == Long.MAX_VALUE) {
-            return "Acknowledged offsets have to ascend, and " + range.first + " to " + range.last + " do not.";
+            return "Acknowledged offsets must be in ascending order, but " + range.first + " to " + range.last
+                    + " are not.";
         }
         if (range.types.size() != 1 && range.types.size() != range.last - range.first + 1) {
-            return "Acknowledged offsets need one type for all or one for each.";
+            return "An acknowledgement batch needs one type for all its offsets, or one type for each offset.";
         }
         for (byte type : range.types) {
             if (type < 0 || type >= KINDS.length) return "There is no acknowledgement of type " + type + ".";
             if (KINDS[type] == Acknowledgement.Kind.RENEW
-                    && !mayRenew) return "Only a request that says so renews locks.";
+                    && !mayRenew) return "A RENEW acknowledgement needs a request with IsRenewAck set.";
         }
         return null;
     }

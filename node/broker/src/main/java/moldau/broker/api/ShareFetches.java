@@ -82,7 +82,8 @@ final class ShareFetches {
             // At once, the client would ask again at once.
             Loop.Timer timer = request.loop().at(deadlineNanos, () -> responder.send(ShareFetchResponse.DEFAULT
                     .withErrorCode(step.error())
-                    .withErrorMessage("All sessions are taken: see group.share.max.share.sessions.")::write));
+                    .withErrorMessage("The broker has reached its limit of share sessions"
+                            + " (group.share.max.share.sessions).")::write));
             responder.whenGone(timer::cancel);
             return;
         }
@@ -191,7 +192,8 @@ final class ShareFetches {
         if (image(request).feature(Features.SHARE) == 0) return new Objection(Errors.UNSUPPORTED_VERSION,
                 ShareGroupApis.OFF);
         return group == null || group.isEmpty() || !ShareMembers.isMemberId(member)
-                ? new Objection(Errors.INVALID_REQUEST, "It takes a group, and a member id of 1 to 36 characters.")
+                ? new Objection(Errors.INVALID_REQUEST,
+                        "The request needs a group id, and a member id of 1 to 36 characters.")
                 : null;
     }
 
@@ -200,10 +202,11 @@ final class ShareFetches {
                 || body.maxWaitMs() != 0;
         if (body.isRenewAck() && fetches) {
             return new Objection(Errors.INVALID_REQUEST,
-                    "A request that renews locks fetches nothing: its limits are 0.");
+                    "A request that renews locks cannot fetch records: its fetch limits must be 0.");
         }
         return body.shareSessionEpoch() == ShareSessions.OPENS && !acks.isEmpty()
-                ? new Objection(Errors.INVALID_REQUEST, "A request that opens a session acknowledges nothing.")
+                ? new Objection(Errors.INVALID_REQUEST,
+                        "A request that opens a share session cannot contain acknowledgements.")
                 : null;
     }
 

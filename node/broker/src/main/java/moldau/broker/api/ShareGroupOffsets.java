@@ -138,7 +138,7 @@ final class ShareGroupOffsets {
                     Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
         return row.startOffset() < ShareProgress.UNKNOWN
-                ? StateAnswer.refusal(Errors.INVALID_REQUEST, "There is no offset " + row.startOffset() + ".")
+                ? StateAnswer.refusal(Errors.INVALID_REQUEST, "Offset " + row.startOffset() + " is not valid.")
                 : StateAnswer.DONE;
     }
 
@@ -172,7 +172,7 @@ final class ShareGroupOffsets {
         StateAnswer it = outcome.questions().stream().anyMatch(question -> question.key().topicId().equals(id))
                 ? outcome.about(key -> key.topicId().equals(id))
                 : StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                        id.isZero() ? "There is no such topic." : "The group has no offsets of this topic.");
+                        id.isZero() ? "The topic does not exist." : "The group has no offsets for this topic.");
         return new DeleteShareGroupOffsetsResponse.Topic(name, id, it.error(), it.why());
     }
 

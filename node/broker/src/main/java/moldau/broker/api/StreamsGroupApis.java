@@ -65,8 +65,10 @@ final class StreamsGroupApis {
     /// What is wrong with the names of its topics; empty if nothing is.
     private static String complaint(GroupTopology topology) {
         for (String each : topology.allTopics()) {
-            if (CoordinatorTopics.has(each)) return "Topic " + each + " is the cluster's own, and not for a topology.";
-            if (!TopicNames.isLegal(each)) return "No topic can have the name '" + Printable.escape(each) + "'.";
+            if (CoordinatorTopics.has(each)) {
+                return "Topic " + each + " is internal to the cluster and cannot be used in a topology.";
+            }
+            if (!TopicNames.isLegal(each)) return "'" + Printable.escape(each) + "' is not a valid topic name.";
         }
         return "";
     }
@@ -116,6 +118,6 @@ final class StreamsGroupApis {
     static void describeTopology(Request request, Responder responder) {
         Bodies.read(request, StreamsGroupTopologyDescriptionUpdateRequest::read);
         responder.send(StreamsGroupTopologyDescriptionUpdateResponse.DEFAULT.withErrorCode(Errors.UNSUPPORTED_VERSION)
-                .withErrorMessage("This broker keeps no descriptions of topologies.")::write);
+                .withErrorMessage("This broker does not store topology descriptions.")::write);
     }
 }

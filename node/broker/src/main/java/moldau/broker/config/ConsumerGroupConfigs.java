@@ -65,9 +65,9 @@ public final class ConsumerGroupConfigs implements ConsumerLimits.OfGroup {
     static String complaint(Settings broker) {
         for (String each : broker.get(GroupCoordinatorSettings.GROUP_CONSUMER_ASSIGNORS)) {
             if (!ASSIGNORS.containsKey(each)) {
-                return "group.consumer.assignors names '" + each + "', where only uniform and range are known";
+                return "group.consumer.assignors names '" + each + "', but only uniform and range are supported";
             }
         }
-        return assignors(broker).isEmpty() ? "group.consumer.assignors must name at least one" : "";
+        return assignors(broker).isEmpty() ? "group.consumer.assignors must name at least one assignor" : "";
     }
 }

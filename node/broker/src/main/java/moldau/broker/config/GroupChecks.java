@@ -34,7 +34,7 @@ final class GroupChecks {
         }
         Settings group = GroupConfigs.effective(layers, after);
         if (group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME).startsWith("__")) {
-            return "errors.deadletterqueue.topic.name cannot begin with __: such topics belong to brokers.";
+            return "errors.deadletterqueue.topic.name cannot begin with __, which is reserved for internal topics.";
         }
         String bound = GroupBounds.complaint(layers.effective(), after, group);
         return bound.isEmpty() ? sessions(group) : bound;

@@ -87,8 +87,8 @@ final class NodeChecks {
         if (!overrides.isBlank()) {
             for (String each : overrides.split(",")) {
                 require(each.strip().matches(".+:-?\\d{1,9}"),
-                        "max.connections.per.ip.overrides is a list of host:number, where '"
-                                + each.strip() + "' is none");
+                        "max.connections.per.ip.overrides must be a list of host:number, but contains '" + each.strip()
+                                + "'");
             }
         }
         require(settings.get(BrokerSettings.MAX_CONNECTIONS_PER_IP) > 0 || !overrides.isEmpty(),
@@ -138,7 +138,8 @@ final class NodeChecks {
         warnings.addAll(PluginSettings.warnings(settings));
         var persister = ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME;
         if (!settings.get(persister).equals(persister.preset())) {
-            warnings.add(persister.key() + " chooses no class: the state of share groups is always kept in its topic.");
+            warnings.add(persister.key()
+                    + " cannot select a class: the state of share groups is always stored in its internal topic.");
         }
     }
 

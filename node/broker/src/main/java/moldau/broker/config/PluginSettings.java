@@ -38,7 +38,7 @@ public final class PluginSettings {
                 BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS, BrokerSettings.METRIC_REPORTERS,
                 ReplicationSettings.REPLICA_SELECTOR_CLASS)) {
             if (classes(settings, each).isEmpty()) continue;
-            warnings.add(each.key() + " has no effect: plug-ins are loaded only from the folder that "
+            warnings.add(each.key() + " has no effect: plug-ins are loaded only from the directory that "
                     + BrokerSettings.MOLDAU_PLUGINS.key() + " names.");
         }
         return warnings;

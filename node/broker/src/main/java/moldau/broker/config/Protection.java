@@ -15,7 +15,7 @@ import moldau.base.settings.Settings;
 /// to be. So it does not start ([SettingsRefused]), and a running one refuses such a change.
 final class Protection {
     private static final String IF_TRUSTED =
-            "Take the setting out if you trust all who can reach this node.";
+            "Remove the setting if you trust everyone who can reach this node.";
 
     private final Settings settings;
     private final Map<String, SecurityProtocol> protocols;
@@ -43,8 +43,8 @@ final class Protection {
         settings.given().forEach((key, text) -> {
             if (!ConfigLayers.withoutListener(key).equals(plain)) return;
             if (!text.strip().equalsIgnoreCase("required") || speaksTls(key)) return;
-            complaints.add(key + " asks for a certificate from every client. No listener it is for speaks TLS, "
-                    + "and anybody would be served without one. " + IF_TRUSTED);
+            complaints.add(key + " requires a client certificate, but none of the listeners that it applies to uses"
+                    + " TLS, so clients would be served without one. " + IF_TRUSTED);
         });
     }
 
@@ -77,15 +77,15 @@ final class Protection {
         if (authorizer.isEmpty()) return;
         if (!authorizer.equals(AccessSettings.STANDARD_AUTHORIZER)) {
             if (PluginSettings.hasFolder(settings)) return;
-            complaints.add("authorizer.class.name asks for a plug-in that decides who may do what (" + authorizer
-                    + "). Moldau loads none unless " + BrokerSettings.MOLDAU_PLUGINS.key() + " names their folder, and"
-                    + " would let anybody read, change and delete everything. It has the rules of "
-                    + AccessSettings.STANDARD_AUTHORIZER + " itself: name that, or the folder. " + IF_TRUSTED);
+            complaints.add("authorizer.class.name names an authorizer plug-in (" + authorizer + "). Moldau loads"
+                    + " plug-ins only if " + BrokerSettings.MOLDAU_PLUGINS.key() + " names their directory, and"
+                    + " without an authorizer anyone could read, change and delete everything. Set that directory, or"
+                    + " use the built-in " + AccessSettings.STANDARD_AUTHORIZER + ". " + IF_TRUSTED);
         }
         for (String each : AccessSettings.superUsers(settings)) {
             if (each.indexOf(':') > 0) continue;
-            complaints.add("super.users has " + each + ", which is no principal: it is a type, a colon and a name,"
-                    + " such as User:" + each + "; several are parted by semicolons.");
+            complaints.add("super.users contains " + each + ", which is not a principal. A principal is a type, a"
+                    + " colon and a name, such as User:" + each + ". Separate principals with semicolons.");
         }
     }
 }

@@ -152,8 +152,9 @@ public final class TierStoreSettings {
             boolean isWanted = node.get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
                     && node.get(BrokerSettings.PROCESS_ROLES).contains("broker");
             if (isWanted) {
-                warnings.add("Tiered topics are kept whole on this broker's disk, since it has no remote tier: set "
-                        + prefix + ROOT.key() + " or " + prefix + BUCKET.key() + ", and name no plug-in but Aiven's.");
+                warnings.add("Topics with remote storage stay entirely on this broker's disk, because it has no object"
+                        + " store: set " + prefix + ROOT.key() + " or " + prefix + BUCKET.key()
+                        + ", and name no plug-in other than Aiven's.");
             }
             return;
         }
@@ -170,8 +171,8 @@ public final class TierStoreSettings {
         }
         for (String each : node.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {
             if (each.matches("[\\w.-]+-[\\w-]{21}[AQgw]")) continue;
-            complaints.add(TieringSettings.MOLDAU_REMOTE_RESTORE.key() + " lists folders of the tier, each a topic's"
-                    + " name, a hyphen and its id of 22 characters; '" + each + "' is none.");
+            complaints.add(TieringSettings.MOLDAU_REMOTE_RESTORE.key() + " must list directories in the object store,"
+                    + " each a topic's name, a hyphen and its id of 22 characters, but contains '" + each + "'.");
         }
     }
 
@@ -179,25 +180,25 @@ public final class TierStoreSettings {
     private static List<String> missing(Settings store, Place place) {
         var all = new ArrayList<String>();
         for (Setting<String> each : place == Place.FOLDER ? List.of(ROOT) : List.of(BUCKET, REGION)) {
-            if (!store.isGiven(each)) all.add(each.key() + " has to be set for this kind of tier.");
+            if (!store.isGiven(each)) all.add(each.key() + " must be set for this type of object store.");
         }
         if (store.isGiven(ROOT) && store.isGiven(BUCKET) && !store.isGiven(BACKEND)) {
-            all.add(ROOT.key() + " and " + BUCKET.key() + " are both set: the tier is one of them.");
+            all.add(ROOT.key() + " and " + BUCKET.key() + " are both set: choose one object store.");
         }
         if (store.isGiven(KEY_ID) != store.isGiven(KEY_SECRET)) {
-            all.add(KEY_ID.key() + " and " + KEY_SECRET.key() + " are set both or not at all.");
+            all.add(KEY_ID.key() + " and " + KEY_SECRET.key() + " must be set together.");
         }
         if (!store.find(ENDPOINT).orElse("http://s3").matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
-            all.add(ENDPOINT.key() + " has to be like https://host or http://host:port.");
+            all.add(ENDPOINT.key() + " must be a URL such as https://host or http://host:port.");
         }
         if (place == Place.FOLDER && ("/" + store.get(KEY_PREFIX)).matches(".*/(\\.\\.?)?/.*")) {
-            all.add(KEY_PREFIX.key() + " has to stay within the folder, like cluster-a/.");
+            all.add(KEY_PREFIX.key() + " must be a relative path inside the storage directory, such as cluster-a/.");
         }
         if (store.get(ENCRYPTS) && !store.get(KEY_PAIRS).contains(store.find(KEY_PAIR).orElse(""))) {
             all.add(KEY_PAIR.key() + " has to name one of " + KEY_PAIRS.key() + ", or nothing can be encrypted.");
         }
         for (String pair : store.get(KEY_PAIRS)) {
-            if (pair.contains(":")) all.add(KEY_PAIRS.key() + " takes no colon in the name of a pair.");
+            if (pair.contains(":")) all.add(KEY_PAIRS.key() + " cannot have a colon in the name of a key pair.");
             for (String key : List.of(keyFile(pair, "public"), keyFile(pair, "private"))) {
                 if (!store.given().containsKey(key)) all.add(key + " has to name a PEM file.");
             }

@@ -22,10 +22,10 @@ final class TieredTopicChecks {
                     + TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key()
                             + "=true on brokers and controllers first.";
         }
-        if (InternalTopics.has(name)) return name + " belongs to the brokers, which need all of it on their disks.";
+        if (InternalTopics.has(name)) return name + " is an internal topic that must stay on the brokers' local disks.";
         if (isCompacted(topic) && !topic.get(TopicSettings.MOLDAU_REMOTE_COMPACT)) {
-            return "A compacted topic is tiered only with " + TopicSettings.MOLDAU_REMOTE_COMPACT.key()
-                    + "=true, since Apache Kafka could not take it over.";
+            return "A compacted topic can use remote storage only with " + TopicSettings.MOLDAU_REMOTE_COMPACT.key()
+                    + "=true, because Apache Kafka cannot serve such a topic.";
         }
         String time = limits(topic, TopicSettings.RETENTION_MS, TopicSettings.LOCAL_RETENTION_MS,
                 TopicSettings.REMOTE_COPY_LAG_MS);
@@ -38,30 +38,32 @@ final class TieredTopicChecks {
     }
 
     private static String switchingOff(Settings topic) {
-        String readOnly = "To stop copying and keep what is there, set " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key()
-                + "=true instead.";
+        String readOnly = "To stop uploading and keep the remote records, set "
+                + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + "=true instead.";
         if (!topic.get(TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE)) {
-            return "Switching the tier off deletes the records that are only there: confirm it with "
+            return "Disabling remote storage deletes the records that exist only there. To confirm, set "
                     + TopicSettings.REMOTE_LOG_DELETE_ON_DISABLE.key() + "=true. " + readOnly;
         }
         return !isCompacted(topic) ? ""
-                : "The tier of a compacted topic holds the latest values of keys, which would be lost. " + readOnly;
+                : "The remote storage of a compacted topic holds the latest values of keys, which would be lost. "
+                        + readOnly;
     }
 
     private static String limits(Settings topic, Setting<Long> total, Setting<Long> local, Setting<Long> lag) {
         long all = topic.get(total);
         long here = local(topic, total, local);
         if (topic.get(TopicSettings.REMOTE_LOG_COPY_DISABLE) && here != all) {
-            return "With " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + " new records are on the disk only, so "
-                    + local.key() + " (" + here + ") has to be -2 or as " + total.key() + " (" + all + ").";
+            return "With " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + ", new records exist only on the local"
+                    + " disk, so " + local.key() + " (" + here + ") must be -2 or equal to " + total.key() + " (" + all
+                    + ").";
         }
         if (all >= 0 && (here < 0 || here > all)) {
-            return local.key() + " (" + here + ") would keep more on the disk than " + total.key() + " (" + all
-                    + ") keeps at all: lower the one or raise the other.";
+            return local.key() + " (" + here + ") must not be greater than " + total.key() + " (" + all
+                    + "): local retention cannot exceed total retention.";
         }
         if (here >= 0 && topic.get(lag) > here) {
-            return lag.key() + " (" + topic.get(lag) + ") would copy segments after " + local.key() + " (" + here
-                    + ") wants them gone: lower the one or raise the other.";
+            return lag.key() + " (" + topic.get(lag) + ") must not be greater than " + local.key() + " (" + here
+                    + "): segments would be uploaded only after they are due for deletion.";
         }
         return "";
     }

@@ -19,25 +19,25 @@ import moldau.state.cluster.ConfigResource;
 public final class WithoutEffect {
     private static final String NO_PLUG_INS = "Moldau loads no plug-ins of this kind";
     private static final String TIER_BUILT_IN = "tiered storage is built in, and needs no plug-in";
-    private static final String NO_METRICS = "metrics are always counted, and in one way";
+    private static final String NO_METRICS = "metrics are always recorded, with fixed windows and detail";
     private static final String NO_QUEUE =
-            "there is no queue of requests: the next one of a connection waits "
-            + "in its socket until the one before it is answered";
-    private static final String NOTHING_PILES_UP = "what was answered is forgotten at once";
+            "there is no request queue: a connection's next request waits in its socket until the previous one is"
+                    + " answered";
+    private static final String NOTHING_PILES_UP = "completed requests are removed immediately";
     private static final String AT_ONCE =
-            "records are written with the turn that makes them, together";
+            "records are written together at the end of the event loop iteration that created them";
     private static final String LOOPS =
-            "the loops do this work: moldau.loops says how many there are";
-    private static final String NOT_ASKING = "no node logs in by OAUTHBEARER yet, clients do";
-    private static final String NO_WARM_UP = "streams groups give out no warm-up tasks";
-    private static final String ANY_KEYS = "a keystore may be exchanged for one of any other name";
+            "the event loops do this work, and moldau.loops sets their number";
+    private static final String NOT_ASKING = "only clients authenticate with OAUTHBEARER, nodes do not";
+    private static final String NO_WARM_UP = "streams groups assign no warm-up tasks";
+    private static final String ANY_KEYS = "a keystore can be replaced by one with any other name";
 
     /// The settings of [BrokerSettings] that have no effect.
     public static final IgnoredSettings BROKER = new IgnoredSettings(Map.ofEntries(
             Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE.key(),
                     "logs are read in steps of fixed size"),
             Map.entry(TransactionSettings.TRANSACTION_TWO_PHASE_COMMIT_ENABLE.key(),
-                    "transactions always have a time-out"),
+                    "transactions always have a timeout"),
             Map.entry(ShareGroupSettings.GROUP_SHARE_ASSIGNORS.key(),
                     "share groups are assigned by simple, and " + NO_PLUG_INS),
             Map.entry(ShareGroupSettings.GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE.key(), LOOPS),
@@ -50,23 +50,26 @@ public final class WithoutEffect {
                     "share state is written uncompressed"),
             Map.entry(ShareGroupSettings.SHARE_COORDINATOR_THREADS.key(), LOOPS),
             Map.entry("share.fetch.purgatory.", NOTHING_PILES_UP),
-            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS.key(), "streams groups are assigned by sticky"),
+            Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS.key(),
+                    "streams groups always use the sticky assignor"),
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE.key(), LOOPS),
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_MAX_WARMUP_REPLICAS.key(), NO_WARM_UP),
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_NUM_WARMUP_REPLICAS.key(), NO_WARM_UP),
             Map.entry(GroupCoordinatorSettings.GROUP_STREAMS_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS.key(),
-                    "no descriptions of topologies are kept"),
+                    "topology descriptions are not stored"),
             Map.entry(TieringSettings.REMOTE_FETCH_MAX_WAIT_MS.key(),
-                    "a fetch waits for the tier as long as for new records, and the next one finds what came late"),
-            Map.entry("remote.log.index.file.cache.", "indexes of the tier are kept in moldau.remote.cache.bytes"),
+                    "a fetch waits for remote storage as long as for new records, and the next fetch gets what arrived"
+                            + " late"),
+            Map.entry("remote.log.index.file.cache.",
+                    "the cache of remote indexes is limited by moldau.remote.cache.bytes"),
             Map.entry(TieringSettings.REMOTE_LOG_MANAGER_THREAD_POOL_SIZE.key(), LOOPS),
             Map.entry(TieringSettings.REMOTE_LOG_METADATA_CUSTOM_METADATA_MAX_BYTES.key(), TIER_BUILT_IN),
             Map.entry(TieringSettings.REMOTE_LOG_METADATA_MANAGER_CLASS_PATH.key(), TIER_BUILT_IN),
             Map.entry(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_CLASS_PATH.key(), TIER_BUILT_IN),
             Map.entry(TieringSettings.REMOTE_LOG_METADATA_MANAGER_LISTENER_NAME.key(),
-                    "brokers reach the tier's metadata by their inter-broker listener"),
+                    "brokers reach the remote log metadata through their inter-broker listener"),
             Map.entry(AccessSettings.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS.key(),
-                    "expired tokens go when others come"),
+                    "expired tokens are removed when new ones are created"),
             Map.entry(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
             Map.entry(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
             Map.entry(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
@@ -74,13 +77,14 @@ public final class WithoutEffect {
             Map.entry("sasl.login.", NOT_ASKING),
             Map.entry("sasl.oauthbearer.assertion.", NOT_ASKING),
             Map.entry("sasl.oauthbearer.client.credentials.", NOT_ASKING),
-            Map.entry("sasl.oauthbearer.jwks.endpoint.retry.", "keys that cannot be had are asked for every minute"),
+            Map.entry("sasl.oauthbearer.jwks.endpoint.retry.",
+                    "keys that cannot be fetched are requested again every minute"),
             Map.entry("sasl.oauthbearer.jwt.", NO_PLUG_INS),
-            Map.entry(SecuritySettings.SASL_OAUTHBEARER_SCOPE.key(), "whom a token names counts, not its scope"),
-            Map.entry("sasl.oauthbearer.scope.", "whom a token names counts, not its scope"),
+            Map.entry(SecuritySettings.SASL_OAUTHBEARER_SCOPE.key(), "a token's subject is used, and its scope is not"),
+            Map.entry("sasl.oauthbearer.scope.", "a token's subject is used, and its scope is not"),
             Map.entry("sasl.oauthbearer.token.", NOT_ASKING),
             Map.entry(SecuritySettings.SASL_KERBEROS_KINIT_CMD.key(),
-                    "no program is started: nodes renew their tickets by themselves"),
+                    "nodes renew their Kerberos tickets themselves and start no program"),
             Map.entry(SecuritySettings.SASL_JAAS_CONFIG.key(),
                     "listener.name.<name>.<mechanism>.sasl.jaas.config counts"),
             Map.entry(SecuritySettings.SECURITY_PROVIDERS.key(), NO_PLUG_INS),
@@ -88,7 +92,8 @@ public final class WithoutEffect {
             Map.entry(SecuritySettings.SSL_ENGINE_FACTORY_CLASS.key(), NO_PLUG_INS),
             Map.entry(SecuritySettings.SSL_SECURE_RANDOM_IMPLEMENTATION.key(),
                     "the JDK's own source of randomness is used"),
-            Map.entry(BrokerSettings.CONFIG_PROVIDERS.key(), "it counts in the file of a node only, and for that file"),
+            Map.entry(BrokerSettings.CONFIG_PROVIDERS.key(),
+                    "it applies only in a node's configuration file, and only to that file"),
             Map.entry("kafka.metrics.", NO_METRICS),
             Map.entry("metrics.", NO_METRICS),
             Map.entry("controller.performance.", NO_METRICS),
@@ -101,23 +106,25 @@ public final class WithoutEffect {
             Map.entry(GroupCoordinatorSettings.GROUP_COORDINATOR_CACHED_BUFFER_MAX_BYTES.key(), AT_ONCE),
             Map.entry(QuorumSettings.INTERNAL_METADATA_MAX_BATCH_SIZE_IN_BYTES.key(), AT_ONCE),
             Map.entry(GroupCoordinatorSettings.OFFSETS_TOPIC_COMPRESSION_CODEC.key(),
-                    "what groups commit is written uncompressed"),
+                    "committed offsets are written uncompressed"),
             Map.entry(GroupCoordinatorSettings.OFFSETS_LOAD_BUFFER_SIZE.key(), "logs are read in steps of fixed size"),
             Map.entry(BrokerSettings.BACKGROUND_THREADS.key(), LOOPS),
             Map.entry(GroupCoordinatorSettings.GROUP_COORDINATOR_BACKGROUND_THREADS.key(), LOOPS),
             Map.entry(GroupCoordinatorSettings.GROUP_COORDINATOR_THREADS.key(), LOOPS),
             Map.entry(GroupCoordinatorSettings.GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE.key(), LOOPS),
             Map.entry(BrokerSettings.NUM_NETWORK_THREADS.key(), LOOPS),
-            Map.entry(BrokerSettings.NUM_RECOVERY_THREADS_PER_DATA_DIR.key(), "num.io.threads open logs, too"),
+            Map.entry(BrokerSettings.NUM_RECOVERY_THREADS_PER_DATA_DIR.key(),
+                    "logs are opened by the num.io.threads threads"),
             Map.entry(ReplicationSettings.NUM_REPLICA_ALTER_LOG_DIRS_THREADS.key(), LOOPS),
-            Map.entry(QuorumSettings.INTERNAL_METADATA_DELETE_DELAY_MILLIS.key(), "files of metadata go at once"),
+            Map.entry(QuorumSettings.INTERNAL_METADATA_DELETE_DELAY_MILLIS.key(),
+                    "metadata files are deleted immediately"),
             Map.entry(QuorumSettings.INTERNAL_METADATA_LOG_SEGMENT_BYTES.key(), "metadata.log.segment.bytes counts"),
             Map.entry(QuorumSettings.CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS.key(),
                     "the next election begins after controller.quorum.election.timeout.ms"),
             Map.entry(BrokerSettings.EARLY_START_LISTENERS.key(),
-                    "controllers' listeners open first, the others once the node is ready"),
+                    "controller listeners open first, and the others once the node is ready"),
             Map.entry("socket.connection.setup.timeout.",
-                    "a connection is given up with the request that waits for it")));
+                    "a connection attempt times out with the request that waits for it")));
 
     /// Every setting of [TopicSettings] has an effect.
     public static final IgnoredSettings TOPIC = IgnoredSettings.NONE;
@@ -127,7 +134,7 @@ public final class WithoutEffect {
             .and(LOOPS, GroupSettings.CONSUMER_ASSIGNOR_OFFLOAD_ENABLE, GroupSettings.SHARE_ASSIGNOR_OFFLOAD_ENABLE,
                     GroupSettings.STREAMS_ASSIGNOR_OFFLOAD_ENABLE)
             .and(NO_WARM_UP, GroupSettings.STREAMS_NUM_WARMUP_REPLICAS)
-            .and("streams groups are assigned by sticky", GroupSettings.STREAMS_ASSIGNOR_NAME);
+            .and("streams groups always use the sticky assignor", GroupSettings.STREAMS_ASSIGNOR_NAME);
 
     private WithoutEffect() {}
 

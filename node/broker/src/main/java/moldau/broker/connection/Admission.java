@@ -101,8 +101,8 @@ public final class Admission {
         ConnectionLimits now = limits.get();
         max = Math.min(now.max(), affordable);
         if (all.open >= affordable && isTimeToTell()) {
-            LOG.warn("New connections wait: {} are open, as many as this process's limit of open files allows. "
-                    + "Raise `ulimit -n` or LimitNOFILE", all.open);
+            LOG.warn("New connections wait: {} are open, which is all that this process's limit of open files allows."
+                    + " Raise `ulimit -n` or LimitNOFILE", all.open);
         }
         var own = now.of(listener);
         long nanos = clock.nowNanos();
@@ -145,8 +145,7 @@ public final class Admission {
     /// Who has too many is usually a client that leaks them, and comes again at once.
     private void tell(Endpoint peer, int most) {
         if (!isTimeToTell()) return;
-        LOG.warn("Closing new connections of {}: it has {} already, as many as "
-                + "max.connections.per.ip allows",
+        LOG.warn("Closing new connections from {}: it already has {}, the limit of max.connections.per.ip",
                 peer.host(), most);
     }
 

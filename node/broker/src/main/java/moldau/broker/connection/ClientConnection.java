@@ -335,10 +335,14 @@ public final class ClientConnection implements Connection.Events {
         if (unsent < unsentSeen) lastActiveNanos = nowNanos;
         unsentSeen = unsent;
         long silentNanos = nowNanos - lastActiveNanos;
-        if (holdsHalfFrame && silentNanos > limits.halfFrameNanosMax()) return "silent after half a frame";
+        if (holdsHalfFrame && silentNanos > limits.halfFrameNanosMax()) {
+            return "the client sent only part of a request before the timeout";
+        }
         if (owed.isEmpty() && !mute.isOn() && silentNanos > limits.idleNanosMax()) return "idle";
-        if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) return "has not logged in";
-        if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "does not read its answers";
+        if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) {
+            return "the client did not authenticate in time";
+        }
+        if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "the client is not reading its responses";
         return null;
     }
 
@@ -423,7 +427,7 @@ public final class ClientConnection implements Connection.Events {
         if (isOfLogin || !isIn && (request.api() != Api.API_VERSIONS || login.awaitsProof())) {
             login.handle(request, responder);
         } else if (isIn && clock.nowNanos() - inUntilNanos > 0) {
-            responder.close("its log-in has expired, and was not repeated");
+            responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {
             all.apis().handle(request, responder);
         }

@@ -115,7 +115,7 @@ public final class ClientConnections {
 
     /// An answer that cannot be written is a bug of ours, and costs only the one who asked.
     void unsayable(Request request, Throwable bug) {
-        LOG.error("{} v{} has an answer that cannot be written, closing the connection",
+        LOG.error("The response to {} v{} cannot be serialized; closing the connection",
                 request.api().apiName(), request.version(), bug);
     }
 

@@ -50,7 +50,7 @@ final class PendingResponse implements Responder {
             responses.write(request, body);
         } catch (RuntimeException | AssertionError bug) {
             all.unsayable(request, bug);
-            close("no words for the answer to " + request.api().apiName());
+            close("cannot serialize the response to " + request.api().apiName());
             return;
         }
         if (isTimed) request.bill().worked(clock.nowNanos() - beganNanos);

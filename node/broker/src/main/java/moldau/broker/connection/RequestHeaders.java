@@ -30,7 +30,7 @@ final class RequestHeaders {
         if (!offered) throw new Malformed(api + " is not offered on listener " + listener.name());
         boolean known = api.supports(version);
         if (!known && api != Api.API_VERSIONS) {
-            throw new Malformed(api + " has no version " + version + " here");
+            throw new Malformed(api + " version " + version + " is not supported");
         }
         String clientId = in.stringOrNull(false);
         String pass = null;

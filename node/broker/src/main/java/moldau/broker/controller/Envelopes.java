@@ -45,10 +45,10 @@ public final class Envelopes {
 
     /// @throws Malformed if it is not the answer to such a question
     static Response open(ByteBuffer responseData, Api api, int version) {
-        if (responseData == null) throw new Malformed("an envelope with nothing in it");
+        if (responseData == null) throw new Malformed("the forwarded request's envelope is empty");
         var in = new WireReader(responseData);
         int id = ResponseHeader.read(in, api.responseHeaderVersion(version)).correlationId();
-        if (id != CORRELATION) throw new Malformed("an envelope with the answer to another question");
+        if (id != CORRELATION) throw new Malformed("the envelope contains the response to a different request");
         return api.readResponse(in, version);
     }
 }

@@ -153,7 +153,7 @@ public final class LeaderChannel implements ControllerChannel {
             return;
         }
         if (envelope.errorCode() != Errors.NONE) {
-            LOG.error("The controller does not take a {} of ours: {}",
+            LOG.error("The controller rejected this node's {} request: {}",
                     asked.question.api().apiName(), Errors.name(envelope.errorCode()));
             done(asked, Unanswered.any(asked.question, Errors.UNKNOWN_SERVER_ERROR));
             return;
@@ -162,7 +162,7 @@ public final class LeaderChannel implements ControllerChannel {
         try {
             answer = Envelopes.open(envelope.responseData(), asked.question.api(), asked.version);
         } catch (Malformed nonsense) {
-            LOG.error("The controller's answer to a {} cannot be read: {}",
+            LOG.error("The controller's response to a {} request cannot be read: {}",
                     asked.question.api().apiName(), nonsense.getMessage());
             answer = Unanswered.any(asked.question, Errors.UNKNOWN_SERVER_ERROR);
         }
@@ -176,7 +176,7 @@ public final class LeaderChannel implements ControllerChannel {
     private void again(Asked asked, int attempt, String why) {
         if (!open.contains(asked) || asked.attempt != attempt) return;
         if (clock.nowNanos() + RETRY_NANOS >= asked.deadlineNanos) {
-            LOG.warn("No controller answered a {}: {}", asked.question.api().apiName(), why);
+            LOG.warn("No controller answered a {} request: {}", asked.question.api().apiName(), why);
             done(asked, Unanswered.any(asked.question, Errors.REQUEST_TIMED_OUT));
             return;
         }

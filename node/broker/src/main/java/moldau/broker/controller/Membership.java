@@ -95,9 +95,9 @@ public final class Membership {
     public String hindrance() {
         return switch (state) {
             case REGISTERING -> "no controller has registered this broker yet";
-            case FENCED -> "the controller has fenced this broker: it waits for it to catch up with the metadata";
+            case FENCED -> "the controller has fenced this broker until it catches up with the metadata";
             case ACTIVE -> null;
-            case LEAVING, GONE -> "this broker is about to stop";
+            case LEAVING, GONE -> "this broker is shutting down";
         };
     }
 
@@ -163,7 +163,8 @@ public final class Membership {
         controller.ask(withoutOffline(), REGISTRATION_VERSION, loop, answer -> {
             amending = false;
             short error = ((BrokerRegistrationResponse) answer).errorCode();
-            if (error != Errors.NONE) LOG.warn("The registration was not amended: {}", Errors.name(error));
+            if (error != Errors.NONE) LOG.warn("The controller did not update this broker's registration: {}",
+                    Errors.name(error));
             if (amendsAgain) amend();
         });
     }
@@ -203,7 +204,7 @@ public final class Membership {
                 leave();
                 return;
             }
-            LOG.warn("The controller does not know this broker's registration any more, registering anew");
+            LOG.warn("The controller no longer has this broker's registration; registering again");
             state = State.REGISTERING;
             register();
             return;

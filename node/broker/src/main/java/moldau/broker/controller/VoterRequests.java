@@ -68,9 +68,9 @@ public final class VoterRequests {
             boolean isDone = ((Answer.Changed) told).outcome() == Outcome.OK;
             reply.accept(isDone ? answer : answer
                     .withErrorCode(Errors.INVALID_UPDATE_VERSION)
-                    .withErrorMessage("Invalid update version 1 for feature kraft.version. Not all "
-                            + "voters have told the leader their directories and listeners, or the "
-                            + "leader is new. Try again when all controllers run."));
+                    .withErrorMessage("Invalid update version 1 for feature kraft.version. Not all voters have"
+                            + " reported their directory ids and listeners to the leader, or the leader was just"
+                            + " elected. Try again when all controllers are running."));
         });
     }
 
@@ -79,7 +79,7 @@ public final class VoterRequests {
     }
 
     private String otherCluster(String asked) {
-        return "The request is for the cluster " + asked + ", this one is " + clusterId + ".";
+        return "The request is for cluster " + asked + ", but this is cluster " + clusterId + ".";
     }
 
     void add(AddRaftVoterRequest request, Consumer<Response> reply) {

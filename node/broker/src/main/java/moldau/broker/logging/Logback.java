@@ -7,7 +7,8 @@ import org.slf4j.LoggerFactory;
 public final class Logback {
     /// Why levels are neither shown nor changed without it.
     public static final String MISSING =
-            "This node runs inside a program that does not log by logback: set levels where the program does";
+            "This node is embedded in a program that does not use Logback. Set log levels in that program's logging"
+                    + " configuration";
 
     private Logback() {}
 

@@ -18,15 +18,15 @@ public final class Refused {
     /// @param partition one of those that cannot be written to
     public void noSpace(Object directory, Object partition) {
         if (seldom.isDue("no space " + directory)) {
-            LOG.error("The disk of {} is full: records for {} and its other partitions are refused "
-                    + "until there is space", directory, partition);
+            LOG.error("The disk of {} is full: writes to {} and the other partitions on that disk are rejected until"
+                    + " there is space", directory, partition);
         }
     }
 
     public void notInSync(Object partition) {
         if (seldom.isDue("in sync " + partition)) {
-            LOG.warn("Records for {} with acks=all are refused: fewer replicas are in sync than "
-                    + "its min.insync.replicas", partition);
+            LOG.warn("Writes to {} with acks=all are rejected: it has fewer in-sync replicas than min.insync.replicas",
+                    partition);
         }
     }
 }

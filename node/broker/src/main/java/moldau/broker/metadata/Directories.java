@@ -125,21 +125,20 @@ public final class Directories {
     }
 
     private DirectoryRefused unformatted() {
-        return new DirectoryRefused("No `meta.properties` found in " + metadataDir
-                + " (have you run `kafka-storage.sh` to format the directory?)\n  to do: for a node of a cluster that"
-                + " is there, new or with an emptied disk:\n    bin/kafka-storage.sh format --no-initial-controllers"
-                + " -t CLUSTER_ID -c server.properties\n    with the id that bin/kafka-cluster.sh cluster-id"
-                + " --bootstrap-server HOST:PORT tells; a controller then votes\n    by moldau quorum join, unless"
-                + " controller.quorum.voters names it\n  for a new cluster: the same on each node with one id of"
-                + " bin/kafka-storage.sh random-uuid; where\n    controller.quorum.voters is not set, format the first"
-                + " controller with --standalone instead");
+        return new DirectoryRefused("No `meta.properties` found in " + metadataDir + " (have you run"
+                + " `kafka-storage.sh` to format the directory?)\n  to do: to add this node to an existing cluster, or"
+                + " after replacing its disk:\n    bin/kafka-storage.sh format --no-initial-controllers -t CLUSTER_ID"
+                + " -c server.properties\n    bin/kafka-cluster.sh cluster-id --bootstrap-server HOST:PORT prints the"
+                + " id. Then add a controller\n    with moldau quorum join, unless controller.quorum.voters names it\n"
+                + "  for a new cluster: run the same on each node, with one id from bin/kafka-storage.sh random-uuid."
+                + "\n    Without controller.quorum.voters, format the first controller with --standalone instead");
     }
 
     private void agree(LogDir dir, MetaProperties first, MetaProperties it, Map<Uuid, LogDir> ids) {
         if (!it.clusterId().equals(first.clusterId())) {
-            throw new DirectoryRefused(file(dir) + " belongs to cluster " + it.clusterId()
-                    + ", but " + file(metadataDir) + " to cluster " + first.clusterId()
-                    + ".\n  to do: take the directory that is not this cluster's out of log.dirs");
+            throw new DirectoryRefused(file(dir) + " belongs to cluster " + it.clusterId() + ", but "
+                    + file(metadataDir) + " to cluster " + first.clusterId()
+                    + ".\n  to do: remove the other cluster's directory from log.dirs");
         }
         if (it.nodeId() != first.nodeId()) {
             throw new DirectoryRefused(file(dir) + " belongs to node " + it.nodeId() + ", but "
@@ -149,9 +148,8 @@ public final class Directories {
         if (it.directoryId() == null) return;
         LogDir other = ids.put(it.directoryId(), dir);
         if (other != null) {
-            throw new DirectoryRefused(file(dir) + " and " + file(other) + " have the same "
-                    + "directory.id " + it.directoryId() + ": one is a copy of the other.\n"
-                    + "  to do: take the copy out of log.dirs");
+            throw new DirectoryRefused(file(dir) + " and " + file(other) + " have the same directory.id "
+                    + it.directoryId() + ": one is a copy of the other.\n  to do: remove the copy from log.dirs");
         }
     }
 

@@ -12,10 +12,9 @@ public final class NewerMetadata extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private NewerMetadata(short level) {
-        super("this cluster is at metadata.version " + level
-                + ", and this release knows no newer one than "
+        super("this cluster is at metadata.version " + level + ", but this release supports only up to "
                 + Features.metadataName(Features.METADATA_LATEST) + " (" + Features.METADATA_LATEST
-                + "). Start this node with the release that raised it, or a newer one.",
+                + "). Start this node with the release that upgraded it, or a newer one.",
                 null, false, false);
     }
 

@@ -105,8 +105,8 @@ final class QuorumStateFile {
     }
 
     private static DirectoryRefused damaged(String where, String why) {
-        return new DirectoryRefused(where + " is damaged: " + why + ". Without it this controller "
-                + "might vote twice in one epoch.\n  to do: on a single node remove the file; in a "
-                + "quorum remove this voter, format the directory, and add it again");
+        return new DirectoryRefused(where + " is corrupt: " + why + ". Without it this controller might vote twice in"
+                + " one epoch.\n  to do: on a single node remove the file; in a quorum remove this voter, format the"
+                + " directory, and add it again");
     }
 }

@@ -54,9 +54,9 @@ final class SnapshotReader implements AutoCloseable {
         ByteBuffer bytes = readBatch();
         batch.wrap(bytes);
         if (!batch.isIntact() || batch.isLegacy()) throw damaged("a batch fails its checksum");
-        if (batch.baseOffset() != nextOffset) throw damaged("offsets do not follow");
+        if (batch.baseOffset() != nextOffset) throw damaged("its offsets are not consecutive");
         if (epoch >= 0 && batch.leaderEpoch() != epoch) throw damaged("epochs differ");
-        if (finished) throw damaged("it goes on after its footer");
+        if (finished) throw damaged("it has data after its footer");
         if (nextOffset == 0 && !batch.isControl()) throw damaged("it has no header");
         epoch = batch.leaderEpoch();
         nextOffset = batch.nextOffset();
@@ -65,7 +65,7 @@ final class SnapshotReader implements AutoCloseable {
 
     private ByteBuffer readBatch() {
         head.clear();
-        if (file.read(position, head) < Batch.HEADER_SIZE) throw damaged("it is cut off");
+        if (file.read(position, head) < Batch.HEADER_SIZE) throw damaged("it is truncated");
         long size = batch.wrap(head.flip()).size();
         if (size > SnapshotFile.BATCH_BYTES_MAX * 2L || size > file.size() - position) {
             throw damaged("a batch of " + size + " bytes does not fit");

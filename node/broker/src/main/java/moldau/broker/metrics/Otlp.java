@@ -115,7 +115,8 @@ final class Otlp {
                     field.read(number, part, 0);
                 }
                 case 5 -> field.read(number, null, message.getInt());
-                default -> throw new IllegalArgumentException("no message: a field of kind " + (key & 7));
+                default -> throw new IllegalArgumentException("not a valid message: it has a field of wire type "
+                        + (key & 7));
             }
         }
     }
@@ -127,6 +128,6 @@ final class Otlp {
             value |= (long) (next & 0x7f) << shift;
             if (next >= 0) return value;
         }
-        throw new IllegalArgumentException("a number does not end");
+        throw new IllegalArgumentException("a varint is truncated");
     }
 }

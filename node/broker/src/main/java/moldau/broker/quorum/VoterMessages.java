@@ -103,13 +103,13 @@ public final class VoterMessages {
         return switch (outcome) {
             case OK -> null;
             case NOT_LEADER -> "This node does not lead " + topic + ".";
-            case FENCED_EPOCH, UNKNOWN_EPOCH -> "The request is of another leader epoch.";
-            case BUSY -> "The voters cannot be changed now: another change is under way, the leader "
-                    + "is new, or the new voter has not caught up. Try again.";
+            case FENCED_EPOCH, UNKNOWN_EPOCH -> "The request has a different leader epoch.";
+            case BUSY -> "The voters cannot be changed now: another change is in progress, the leader was just"
+                    + " elected, or the new voter has not caught up. Try again.";
             case DUPLICATE_VOTER -> "The voter id of " + name(asked)
                     + " is already part of the set of voters.";
             case VOTER_NOT_FOUND -> "Cannot remove or update " + name(asked)
-                    + ": it is no voter, or the only one.";
+                    + ": it is not a voter, or it is the only one.";
             case UNSUPPORTED -> "The cluster doesn't support the change of voters: kraft.version "
                     + "is 0. Its voters are fixed by controller.quorum.voters.";
             case INVALID_VOTER, INVALID_REQUEST -> "The request does not fit this quorum: "

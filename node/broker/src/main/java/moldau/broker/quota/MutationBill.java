@@ -30,9 +30,8 @@ public final class MutationBill {
         long now = clock.nowNanos();
         if (mayRefuse && bucket.debtMs(now) > 0) {
             isThrottled = true;
-            return new Problem(Errors.THROTTLING_QUOTA_EXCEEDED, "More partitions were made or deleted lately than the"
-                    + " quota " + QuotaKind.CONTROLLER_MUTATION.key + " allows: try again in " + bucket.debtMs(now)
-                    + " ms.");
+            return new Problem(Errors.THROTTLING_QUOTA_EXCEEDED, "The quota " + QuotaKind.CONTROLLER_MUTATION.key
+                    + " for creating and deleting partitions is exceeded. Try again in " + bucket.debtMs(now) + " ms.");
         }
         boolean isInDebt = bucket.take(partitions, now) < 0;
         isThrottled |= isInDebt && !mayRefuse;

@@ -59,7 +59,8 @@ public final class Peers {
 
         @Override
         public void refused(Endpoint node, String why) {
-            if (troubles.isDue(node + why)) LOG.error("Cannot speak to the node at {}: {}", node, Printable.of(why));
+            if (troubles.isDue(node + why)) LOG.error("Cannot communicate with the node at {}: {}", node,
+                    Printable.of(why));
         }
     }
 

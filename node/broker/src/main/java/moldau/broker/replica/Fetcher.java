@@ -143,13 +143,13 @@ final class Fetcher {
 
     /// The leader answers.
     void answered() {
-        hindrance.isOver("What this broker follows", leader);
+        hindrance.isOver("This broker's data", leader);
     }
 
     /// The leader could not be asked, or cannot serve.
     void failed(List<Followed> some, String why) {
         long nowMs = clock.nowMs();
-        hindrance.met("What this broker follows (" + followed.size() + " partitions)", leader, why, nowMs);
+        hindrance.met("This broker's data (" + followed.size() + " partitions)", leader, why, nowMs);
         for (Followed each : some) {
             each.isAsked = false;
             each.following.failed(nowMs, all.rules().backoffMsMax());

@@ -20,12 +20,12 @@ final class Hindrance {
         boolean isNews = toldMs < 0 ? nowMs - sinceMs >= PATIENCE_MS : nowMs - toldMs >= AGAIN_MS;
         if (!isNews) return;
         toldMs = nowMs;
-        LOG.warn("{} is not copied from broker {} for {} s now, and out of sync or soon to be: {}",
+        LOG.warn("{} has not been replicated from broker {} for {} s, and is or will soon be out of sync: {}",
                 what, leader, (nowMs - sinceMs) / 1000, why);
     }
 
     void isOver(Object what, int leader) {
-        if (toldMs >= 0) LOG.info("{} is copied from broker {} again", what, leader);
+        if (toldMs >= 0) LOG.info("{} is being replicated from broker {} again", what, leader);
         sinceMs = -1;
         toldMs = -1;
     }

@@ -76,7 +76,7 @@ final class Lane {
         asked = List.of();
         session.end();
         portion.missed();
-        LOG.debug("No answer from broker {}: {}", fetcher.leader(), why);
+        LOG.debug("No response from broker {}: {}", fetcher.leader(), why);
         fetcher.failed(lost, why);
     }
 
@@ -145,7 +145,7 @@ final class Lane {
             var leaders = new EpochEnd(row.divergingEpoch().epoch(), row.divergingEpoch().endOffset());
             long end = of.endOffset();
             fetcher.cut(of, of.following.diverged(of, leaders));
-            LOG.info("{} parted from its leader's log: cut from {} to {}", of, end, of.endOffset());
+            LOG.info("{} diverged from its leader's log: truncated from offset {} to {}", of, end, of.endOffset());
             return;
         }
         ByteBuffer records = row.records();
@@ -162,10 +162,10 @@ final class Lane {
             case Appended.At _ -> fetched(of);
             case Appended wrong -> {
                 if (of.following.isFirstFailure()) {
-                    LOG.error("What {} got from broker {} at {} cannot be appended: {}",
+                    LOG.error("{} cannot append the records fetched from broker {} at offset {}: {}",
                             of, fetcher.leader(), of.fetchOffset, wrong);
                 }
-                failed(of, "what it has at " + of.fetchOffset + " cannot be appended: " + wrong);
+                failed(of, "its records at offset " + of.fetchOffset + " cannot be appended: " + wrong);
             }
         }
     }
@@ -215,7 +215,7 @@ final class Lane {
             of.isAsked = false;
             long before = of.endOffset();
             fetcher.cut(of, of.following.outOfRange(of, start, end));
-            LOG.info("{} was out of its leader's range [{}, {}]: went from {} to {}",
+            LOG.info("{} was outside its leader's offset range [{}, {}]: moved from offset {} to {}",
                     of, start, end, before, of.endOffset());
         }));
     }
@@ -256,7 +256,7 @@ final class Lane {
                 && answer.topics().getFirst().partitions().size() == 1
                 && answer.topics().getFirst().partitions().getFirst().errorCode() == Errors.NONE;
         if (!told) {
-            fetcher.failed(List.of(of), "it does not tell where its log begins and ends");
+            fetcher.failed(List.of(of), "it did not return its log start and end offsets");
             return;
         }
         try {

@@ -105,7 +105,7 @@ public final class Mending implements Scrubber.Remedy {
             } else if (++rounds < ROUNDS && !others.isEmpty()) {
                 shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::round);
             } else {
-                LOG.error("{} cannot be mended now: none of the replicas {} has offset {} as it was{}",
+                LOG.error("{} cannot be repaired now: none of the replicas {} has an intact copy of offset {}{}",
                         partition, others, from, damage.offset() < log.cleanEnd() ? ": it was compacted" : "");
                 ended.ended(false);
             }
@@ -183,10 +183,11 @@ public final class Mending implements Scrubber.Remedy {
             }
             shard.work().run(null, mend::sync, shard.loop(), failure -> {
                 if (failure != null) shard.broken(partition, failure);
-                else LOG.info("{} is mended: {} bytes of offsets {} to {} are {}", partition, mend.bytes(),
+                else LOG.info("{} is repaired: {} bytes at offsets {} to {} were replaced by {}", partition,
+                        mend.bytes(),
                         damage.offset(), mend.endOffset() - 1, others.isEmpty()
-                                ? "an empty batch, as their records were deleted"
-                                : "again what broker " + others.get(asked) + " has");
+                                ? "an empty batch, because their records were deleted"
+                                : "the records from broker " + others.get(asked));
                 ended.ended(failure == null);
             });
         }

@@ -193,7 +193,7 @@ public final class Proposals implements Shard.Joins, Component {
                         && row.isr().contains(nodeId);
                 if (!same) return; // newer metadata is on its way
                 int[] isr = row.isr().stream().mapToInt(Integer::intValue).toArray();
-                LOG.info("{} is in sync on {} now", one.partition(), row.isr());
+                LOG.info("The in-sync replicas of {} are now {}", one.partition(), row.isr());
                 int before = leading.replicas().isr().length;
                 if (leading.accepted(one.proposal(), isr, row.partitionEpoch(), shard.clock().nowMs())) {
                     one.partition().inSyncChanged();
@@ -207,8 +207,8 @@ public final class Proposals implements Shard.Joins, Component {
             case Errors.FENCED_LEADER_EPOCH, Errors.NEW_LEADER_ELECTED, Errors.INVALID_UPDATE_VERSION,
                     Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_OR_PARTITION ->
                 LOG.debug("{} waits for newer metadata: {}", one.partition(), Errors.name(row.errorCode()));
-            case Errors.INVALID_REQUEST -> LOG.error("The controller calls a change of the in-sync "
-                    + "replicas of {} invalid: {}", one.partition(), one.proposal());
+            case Errors.INVALID_REQUEST -> LOG.error("The controller rejected an ISR change of {} as invalid: {}",
+                    one.partition(), one.proposal());
             default -> again(one);
         }
     }

@@ -52,7 +52,7 @@ final class TierEntry {
                     .filter(each -> each.errorCode() == Errors.NONE && each.offset() > 0).findFirst();
             if (start.isPresent()) askEpoch(start.get().offset(), start.get().leaderEpoch());
             else if (which != EARLIEST_LOCAL) askStart(EARLIEST_LOCAL);
-            else failed("it does not tell where its disk begins");
+            else failed("it did not return its local log start offset");
         });
     }
 
@@ -69,7 +69,7 @@ final class TierEntry {
             var before = ((OffsetForLeaderEpochResponse) response).topics().stream()
                     .flatMap(each -> each.partitions().stream())
                     .filter(each -> each.errorCode() == Errors.NONE).findFirst();
-            if (before.isEmpty()) failed("it does not tell its epochs");
+            if (before.isEmpty()) failed("it did not return its leader epochs");
             else find(start, before.get().endOffset() >= start ? before.get().leaderEpoch() : epoch);
         });
     }
@@ -78,10 +78,11 @@ final class TierEntry {
         of.partition.tier().beginning(start - 1, epochBefore, beginning -> {
             if (!of.isCurrent() || all.isStopped()) return;
             if (beginning == null) {
-                failed("what comes before its offset " + start + " is not found in the tier");
+                failed("the records before its offset " + start + " were not found in remote storage");
                 return;
             }
-            LOG.info("{} begins behind the tier: went from {} to {}", of, of.endOffset(), beginning.offset());
+            LOG.info("{} skips the records that are in remote storage: moved from offset {} to {}", of, of.endOffset(),
+                    beginning.offset());
             of.isAsked = false;
             of.following.begunAnew();
             try {

@@ -110,7 +110,7 @@ public final class DeadLetterSender implements Component {
             boolean mayCreate =
                     layers.effective().get(ShareGroupSettings.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE);
             if (mayCreate) create(parcel);
-            else drop(parcel, "there is no such topic: create it with errors.deadletterqueue.group.enable=true");
+            else drop(parcel, "the topic does not exist: create it with errors.deadletterqueue.group.enable=true");
         } else if (!TopicConfigs.effective(layers, shard.image().config(ConfigResource.topic(topic.name())).toMap())
                 .get(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
             drop(parcel, "it needs errors.deadletterqueue.group.enable=true");
@@ -129,7 +129,7 @@ public final class DeadLetterSender implements Component {
         controller.ask(request, CREATE_VERSION, shard.loop(), response -> {
             short error = response instanceof CreateTopicsResponse it && !it.topics().isEmpty()
                     ? it.topics().getFirst().errorCode() : Errors.REQUEST_TIMED_OUT;
-            if (error == Errors.INVALID_TOPIC_EXCEPTION) drop(parcel, "no topic can have that name");
+            if (error == Errors.INVALID_TOPIC_EXCEPTION) drop(parcel, "that is not a valid topic name");
             else again(parcel, error == Errors.TOPIC_ALREADY_EXISTS ? Errors.NONE : error);
         });
     }
@@ -301,7 +301,7 @@ public final class DeadLetterSender implements Component {
 
     private void drop(Parcel parcel, String why) {
         if (troubles.isDue("drops " + parcel.topic())) {
-            LOG.error("Share group {} gives up offsets {} to {} of {} without dead letters in {}: {}",
+            LOG.error("Share group {} discards offsets {} to {} of {} without writing dead letters to {}: {}",
                     Printable.escape(parcel.group), parcel.dead.first(), parcel.dead.last(), parcel.source,
                     Printable.escape(parcel.topic()), why);
         }

@@ -121,13 +121,13 @@ final class DeliveryReader {
                 throw new Malformed("a batch up to offset " + batch.lastOffset());
             }
             if (batch.recordCount() == 0 || !batch.isControl() && isAborted(batch, aborted)) {
-                if (!batch.isIntact()) throw new Malformed("a damaged batch at " + batch.baseOffset());
+                if (!batch.isIntact()) throw new Malformed("a corrupt batch at " + batch.baseOffset());
                 acquisition.pass(batch.lastOffset());
             } else if (batch.size() > bytesMax - keptBytes && !(isFirst && kept.isEmpty())) {
                 return false;
             } else if (!batch.isIntact()) {
                 // A member would reject it for good, while another replica may still mend it.
-                throw new Malformed("a damaged batch at " + batch.baseOffset());
+                throw new Malformed("a corrupt batch at " + batch.baseOffset());
             } else {
                 keepIfTaken(batch, next, bytes);
             }

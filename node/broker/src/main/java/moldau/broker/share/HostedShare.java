@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /// Nobody tells a leader that a group was deleted or put to other offsets: it learns that from a write that is refused.
 final class HostedShare {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
-            "The member holds no record of this partition: its locks have run out, or the leader has changed.");
+            "The member holds no record of this partition: its locks have expired, or the leader has changed.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
@@ -226,8 +226,8 @@ final class HostedShare {
 
     private void namesNoTime(long offset) {
         if (!means.troubles().isDue(key.group())) return;
-        LOG.warn("Share group {} delivers offset {} of {} at once: its header {} names no time such as 1767225600000"
-                + " or 2026-01-01T00:00:00Z", Printable.escape(key.group()), offset, partition,
+        LOG.warn("Share group {} delivers offset {} of {} immediately: its header {} is not a time such as"
+                + " 1767225600000 or 2026-01-01T00:00:00Z", Printable.escape(key.group()), offset, partition,
                 Printable.escape(terms().rules().scheduling().notBeforeHeader()));
     }
 

@@ -79,7 +79,7 @@ public final class ShareStateMessages {
             return rows.findFirst().orElse(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
         } catch (Malformed malformed) {
             return StateAnswer.refusal(Errors.UNKNOWN_SERVER_ERROR,
-                    "The coordinator told of " + malformed.getMessage());
+                    "The coordinator reported " + malformed.getMessage());
         }
     }
 

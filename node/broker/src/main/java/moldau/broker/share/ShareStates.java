@@ -73,7 +73,8 @@ public final class ShareStates implements Component {
         if (!troubles.isDue("unavailable")) return;
         LOG.warn("Share groups wait for {}: {}", CoordinatorTopics.SHARES,
                 shard.image().topic(CoordinatorTopics.SHARES) != null ? Errors.message(last.error())
-                        : "it cannot be made with fewer brokers than share.coordinator.state.topic.replication.factor");
+                        : "it cannot be created with fewer brokers than"
+                                + " share.coordinator.state.topic.replication.factor");
     }
 
     /// Whether an error says that no coordinator could be had.

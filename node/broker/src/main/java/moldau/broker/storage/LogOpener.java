@@ -157,7 +157,7 @@ public final class LogOpener {
                     opened.add(new Opened(each, directory, log));
                 } catch (DiskFault fault) {
                     if (fault.kind() == DiskFault.Kind.FULL) {
-                        LOG.warn("{} cannot be opened in {}, which is full; it is tried again", each.name(), directory);
+                        LOG.warn("{} cannot be opened in {}, which is full; retrying later", each.name(), directory);
                         places.hadNoRoom(each, directory);
                         noRoom.add(each);
                     } else {
@@ -175,7 +175,8 @@ public final class LogOpener {
     private DataDirectory choose(Shard shard, Wanted wanted) {
         try {
             DataDirectory chosen = places.choose(wanted, shard.clock().wallMs());
-            if (chosen == null) LOG.warn("{} may lie in a directory that is offline: no other is made", wanted.name());
+            if (chosen == null) LOG.warn("{} may be in an offline log directory, so no new replica is created",
+                    wanted.name());
             return chosen;
         } catch (ReplicaPlaces.Unreadable fault) {
             failures.failed(fault.directory(), fault);
@@ -186,7 +187,7 @@ public final class LogOpener {
     private static void tellLoss(Log log, DataDirectory directory) {
         Recovered of = log.recovered();
         if (!of.isLossy()) return;
-        LOG.warn("{} in {} ends at offset {}: {} bytes and {} segments behind it were no good batches and were cut off",
+        LOG.warn("{} in {} was truncated to offset {}: {} bytes and {} later segments were incomplete or corrupt",
                 log.partition(), directory, log.endOffset(), of.cutBytes(), of.droppedSegments());
     }
 
@@ -208,7 +209,8 @@ public final class LogOpener {
             if (wanted.topicId().equals(log.topicId())) return log;
             // An older topic of the same name, deleted while we were away (B14), or a log of which a power
             // cut took the id: of which topic it is nobody knows.
-            LOG.warn("{} in {} is of topic {} and not of {}: set aside", wanted.name(), directory,
+            LOG.warn("{} in {} belongs to topic id {}, not {}; it was set aside as a stray log", wanted.name(),
+                    directory,
                     log.topicId(), wanted.topicId());
             log.stray(log.topicId() == null ? Uuid.ZERO : log.topicId());
             places.madeWay(wanted.name(), directory);

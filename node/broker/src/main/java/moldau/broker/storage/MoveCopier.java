@@ -205,7 +205,7 @@ final class MoveCopier {
     }
 
     private void damaged(LogMove move) {
-        LOG.error("Cannot go on moving {}: the log has no good batch at {}", move, move.copy.endOffset());
+        LOG.error("Cannot continue moving {}: the log has no valid batch at offset {}", move, move.copy.endOffset());
         shard.scrubbing().suspect(move.partition, move.copy.endOffset());
         moves.drop(move, true);
     }

@@ -84,7 +84,8 @@ public final class StrayLogs {
             DataDirectory directory, TopicPartition name, String what, Predicate<TopicPartition> rename) {
         try {
             if (!rename.test(name)) return false;
-            LOG.warn("The {} of {} in {} is no replica of this broker's, or not there: set aside", what, name,
+            LOG.warn("The {} of {} in {} is not a replica that is assigned to this broker and directory; it was set"
+                    + " aside as a stray log", what, name,
                     directory);
             return true;
         } catch (DiskFault fault) {

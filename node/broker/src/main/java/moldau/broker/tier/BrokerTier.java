@@ -114,8 +114,8 @@ public final class BrokerTier {
 
     private static ObjectStore bucket(World world, Settings store) {
         ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
-                SettingsRefused.because("The tier is a bucket, and the client for S3 is not installed: its jars"
-                        + " belong in lib/s3."));
+                SettingsRefused.because("Remote storage is configured for S3, but the S3 client is not installed. Put"
+                        + " its jars in lib/s3."));
         // Few stores beside Amazon's have a host name for each bucket.
         boolean isPathStyle = store.isGiven(TierStoreSettings.PATH_STYLE)
                 ? store.get(TierStoreSettings.PATH_STYLE) : store.isGiven(TierStoreSettings.ENDPOINT);
@@ -129,7 +129,7 @@ public final class BrokerTier {
         try {
             return buckets.open(bucket);
         } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("The tier's bucket cannot be used: " + e.getMessage());
+            throw SettingsRefused.because("The remote storage bucket cannot be used: " + e.getMessage());
         }
     }
 
@@ -140,8 +140,8 @@ public final class BrokerTier {
                 keys.put(pair, ChunkSeal.keyPair(pem(world, store, pair, "public"),
                         pem(world, store, pair, "private")));
             } catch (GeneralSecurityException | DiskFault | IllegalArgumentException e) {
-                throw SettingsRefused.because("The files of the tier's key pair '" + pair
-                        + "' are not the two halves of one RSA key of 2048 bits or more: " + e.getMessage());
+                throw SettingsRefused.because("The files of the remote storage key pair '" + pair + "' are not the"
+                        + " public and private key of one RSA key pair of at least 2048 bits: " + e.getMessage());
             }
         }
         return new SegmentObjects.Form(store.get(TierStoreSettings.KEY_PREFIX),

@@ -174,7 +174,7 @@ final class CatalogTopic {
                     if (!(response instanceof CreateTopicsResponse it) || it.topics().isEmpty()) return;
                     short error = it.topics().getFirst().errorCode();
                     if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
-                        warn("made", String.valueOf(it.topics().getFirst().errorMessage()));
+                        warn("created", String.valueOf(it.topics().getFirst().errorMessage()));
                     }
                 });
     }
@@ -224,7 +224,7 @@ final class CatalogTopic {
         if (row.errorCode() == Errors.OFFSET_OUT_OF_RANGE) {
             outOfRange(feed, row.partitionIndex());
         } else if (row.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED) {
-            warn("read", "brokers need the rights to read and write it");
+            warn("read", "brokers need ACLs to read and write it");
         }
         if (row.errorCode() != Errors.NONE) return false;
         try (var records = new Records()) {
@@ -306,7 +306,7 @@ final class CatalogTopic {
     }
 
     private void warn(String verb, String why) {
-        if (troubles.isDue(verb)) LOG.warn("Tiered storage waits, as {} cannot be {}: {}", NAME, verb,
+        if (troubles.isDue(verb)) LOG.warn("Remote storage is paused, because {} cannot be {}: {}", NAME, verb,
                 Printable.of(why));
     }
 }

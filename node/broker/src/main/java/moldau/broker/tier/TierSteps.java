@@ -137,7 +137,7 @@ final class TierSteps {
     void warn(String doing, TieredId of, RuntimeException why) {
         if (!troubles.isDue(doing)) return;
         boolean isExpected = why instanceof StoreFault || why instanceof Malformed;
-        LOG.warn("Cannot {} the tier ({}) for {}, and will try again: {}", doing, tier.objects, of,
+        LOG.warn("Cannot {} remote storage ({}) for {}, and will try again: {}", doing, tier.objects, of,
                 Printable.of(String.valueOf(why.getMessage())), isExpected ? null : why);
     }
 }

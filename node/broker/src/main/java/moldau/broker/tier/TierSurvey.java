@@ -55,7 +55,7 @@ final class TierSurvey {
             for (TieredId each : forebears) inherited.addAll(all.tier.objects.find(each, known::contains));
             inherited.sort(Comparator.comparingLong(RemoteSegment::begunMs));
         }, all.shard.loop(), failure -> {
-            if (failure != null) all.steps.warn("look into", tiered.id, failure);
+            if (failure != null) all.steps.warn("list", tiered.id, failure);
             if (failure != null || tiered.catalog() == null) {
                 done.accept(false);
                 return;
@@ -78,7 +78,7 @@ final class TierSurvey {
                 || Stream.concat(found.stream(), tiered.catalog().segments(tiered.id).stream())
                         .anyMatch(each -> !each.notes().isAdopted() && each.start() < end && each.end() > start);
         if (hasOwn) {
-            LOG.error("{} takes nothing over by moldau.remote.restore, as it has records of its own below offset {}",
+            LOG.error("{} is not restored by moldau.remote.restore, because it has records of its own below offset {}",
                     tiered.id, end);
         } else {
             found.addAll(0, inherited.stream().map(each -> each.adoptedBy(tiered.id)).toList());
@@ -93,7 +93,8 @@ final class TierSurvey {
 
     private void tell(List<RemoteSegment> found, int from, Consumer<Boolean> done) {
         if (from >= found.size() || !isCurrent.getAsBoolean()) {
-            if (from > 0) LOG.info("Found {} segments of {} in the tier that were not in its catalog", found.size(),
+            if (from > 0) LOG.info("Found {} segments of {} in the object store that were missing from the remote log"
+                    + " metadata", found.size(),
                     tiered.id);
             done.accept(isCurrent.getAsBoolean() && tiered.catalog() != null);
             return;
@@ -128,7 +129,8 @@ final class TierSurvey {
                 all.shard.broken(partition, fault);
                 isWell = false;
             }
-            if (isWell) LOG.warn("{} was empty on this disk, and goes on behind the tier at {}", partition, last.end());
+            if (isWell) LOG.warn("{} was empty on this disk, and continues after its remote records at offset {}",
+                    partition, last.end());
             done.accept(isWell);
         });
     }

@@ -135,7 +135,7 @@ final class TieredPartition implements Tier {
         Log log = partition.log();
         long next = Math.min(log.startOffset(), now.firstFrom(offset, log.startOffset()));
         if (all.troubles.isDue("gap " + id)) {
-            LOG.error("Offsets {} to {} of {} are neither on this disk nor in the tier: readers pass over them",
+            LOG.error("Offsets {} to {} of {} are neither on this disk nor in remote storage, so consumers skip them",
                     offset, next - 1, id);
         }
         return RemoteRun.gap(offset, next, log.epochAt(offset)).part(offset, bytesMax, wholeFirst, next);
@@ -194,7 +194,7 @@ final class TieredPartition implements Tier {
         all.tier.followers.run(null, () -> past[0] = all.tier.reader.past(segment), all.shard.loop(), failure -> {
             if (failure != null) {
                 all.meters.count(TierMeters.BEGINNING_ERRORS, id.topic(), 1);
-                all.steps.warn("begin a replica from", id, failure);
+                all.steps.warn("build a replica from", id, failure);
             }
             found.accept(failure != null || all.isStopped() ? null : new Beginning(segment.end(), past[0]));
         });

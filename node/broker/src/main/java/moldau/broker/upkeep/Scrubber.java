@@ -130,7 +130,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
     /// Something that reads all of a log could not go on: the next round looks into it.
     @Override
     public void noticed(Partition partition, DiskFault fault) {
-        LOG.warn("{} is damaged: {}", partition, fault.getMessage());
+        LOG.warn("{} is corrupt: {}", partition, fault.getMessage());
     }
 
     /// Not always with the same one: a node that is often started anew is to come to the last one, too.
@@ -234,7 +234,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
             Inspection whole = log.health().inspection(inspection.segmentStart(), Integer.MAX_VALUE);
             run(partition, whole, then);
         } else {
-            LOG.warn("{} is damaged: of segment {} offsets {} to {}, at byte {}, are not what was written",
+            LOG.warn("{} is corrupt: in segment {}, offsets {} to {} at byte {} failed verification",
                     partition, damage.segment(), damage.offset(), damage.endOffset() - 1, damage.position());
             mend(partition, log, damage, () -> then.goOn(inspection.next()));
         }

@@ -140,7 +140,7 @@ class NodeConfigRulesTest {
         refused(BROKER, 42, "max.connections.per.ip", "0", "max.connections.per.ip can be set to "
                 + "zero only if max.connections.per.ip.overrides property is set.");
         refused(BROKER, 42, "max.connections.per.ip.overrides", "a:1,b", "max.connections.per.ip."
-                + "overrides is a list of host:number, where 'b' is none");
+                + "overrides must be a list of host:number, but contains 'b'");
         accepted(BROKER, "max.connections.per.ip.overrides", "localhost:5, ::1:4");
     }
 

@@ -280,10 +280,11 @@ class NodeSettingsTest {
                 """);
 
         assertEquals(List.of(
-                "queued.max.request.bytes, queued.max.requests have no effect: there is no queue of requests: "
-                        + "the next one of a connection waits in its socket until the one before it is answered.",
+                "queued.max.request.bytes, queued.max.requests have no effect: there is no request queue: "
+                        + "a connection's next request waits in its socket until the previous one is answered.",
                 "transaction.state.log.load.buffer.size has no effect: logs are read in steps of fixed size.",
-                "metric.reporters has no effect: plug-ins are loaded only from the folder that moldau.plugins names."),
+                "metric.reporters has no effect: plug-ins are loaded only from the directory that moldau.plugins"
+                        + " names."),
                 node.warnings());
     }
 

@@ -27,8 +27,8 @@ class ProtectionTest {
 
         for (String key : List.of("ssl.client.auth", "listener.name.plaintext.ssl.client.auth")) {
             assertTrue(refused(NODE + listeners + key + "=required")
-                    .startsWith(key + " asks for a certificate from every client. No listener "
-                            + "it is for speaks TLS"));
+                    .startsWith(key + " requires a client certificate, but none of the listeners "
+                            + "that it applies to uses TLS"));
         }
     }
 
@@ -51,9 +51,9 @@ class ProtectionTest {
         String standard = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
         assertTrue(refused(node + "a.B").startsWith(
-                "authorizer.class.name asks for a plug-in that decides who may do what (a.B). Moldau loads none"));
+                "authorizer.class.name names an authorizer plug-in (a.B). Moldau loads plug-ins only if"));
         assertTrue(refused(node + standard + "\nsuper.users=User:a; b")
-                .startsWith("super.users has b, which is no principal"));
+                .startsWith("super.users contains b, which is not a principal"));
         NodeSettings good = Nodes.read(PropertiesText.parse(node + standard + "\nsuper.users=User:CN=a,O=b;User:c"));
         assertDoesNotThrow(() -> SettingsRefused.unlessProtected(good));
         assertEquals(List.of("User:CN=a,O=b", "User:c"), AccessSettings.superUsers(good.settings()));

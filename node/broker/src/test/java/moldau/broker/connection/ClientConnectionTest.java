@@ -145,7 +145,7 @@ class ClientConnectionTest {
         assertTrue(logged.list.getFirst().getFormattedMessage().contains("Metadata v12"));
         assertEquals(0, unlucky.answers());
         assertEquals(Connection.Reason.ENDED, unlucky.closed);
-        assertEquals(List.of("no words for the answer to Metadata"), refusals);
+        assertEquals(List.of("cannot serialize the response to Metadata"), refusals);
         assertNull(lucky.closed);
         assertEquals(2, lucky.ask("lucky", Integer.MAX_VALUE).answers());
     }
@@ -185,7 +185,7 @@ class ClientConnectionTest {
         universe.run(Limits.DEFAULT.halfFrameNanosMax() + 3 * SECOND);
 
         assertEquals(Connection.Reason.ENDED, silent.closed);
-        assertEquals(List.of("silent after half a frame"), refusals);
+        assertEquals(List.of("the client sent only part of a request before the timeout"), refusals);
     }
 
     @Test

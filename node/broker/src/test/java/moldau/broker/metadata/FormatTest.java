@@ -128,8 +128,8 @@ class FormatTest {
 
         var newer = assertThrows(NewerMetadata.class, () -> Format.bootstrap(host.disk(A)));
 
-        assertEquals("this cluster is at metadata.version 99, and this release knows no newer one than"
-                + " 4.4-IV2 (33). Start this node with the release that raised it, or a newer one.",
+        assertEquals("this cluster is at metadata.version 99, but this release supports only up to"
+                + " 4.4-IV2 (33). Start this node with the release that upgraded it, or a newer one.",
                 newer.getMessage());
     }
 

@@ -42,7 +42,7 @@ class MetaPropertiesTest {
         assertRefused(TEXT.replace("node.id=1\n", ""), "no node.id");
         assertRefused(TEXT.replace("node.id=1", "node.id=-1"), "node.id=-1");
         assertRefused(TEXT.replace("JcVS81FPRRmpLAq_4fv81Q", "AAAAAAAAAAAAAAAAAAAAAQ"),
-                "first hundred");
+                "100 reserved ids");
         assertRefused(TEXT.replace("JcVS81FPRRmpLAq_4fv81Q", "x"), "directory.id=x");
         assertRefused("a=\\u12", "d");
     }

@@ -100,7 +100,7 @@ public final class ChunkSeal {
     }
 
     ByteBuffer open(ByteBuffer sealed) throws GeneralSecurityException {
-        if (sealed.remaining() < OVERHEAD_BYTES) throw new GeneralSecurityException("it is cut off");
+        if (sealed.remaining() < OVERHEAD_BYTES) throw new GeneralSecurityException("it is truncated");
         byte[] nonce = new byte[NONCE_BYTES];
         sealed.get(nonce);
         Cipher cipher = Cipher.getInstance(AES_GCM);

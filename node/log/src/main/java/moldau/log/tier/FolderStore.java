@@ -26,7 +26,7 @@ public final class FolderStore implements ObjectStore {
         } catch (DiskFault fault) {
             throw new StoreFault(fault.getMessage(), fault);
         }
-        throw new StoreFault("there is no folder " + disk.dir() + ": make it, or mount it", null);
+        throw new StoreFault("the directory " + disk.dir() + " does not exist: create or mount it", null);
     }
 
     private void run(Runnable call) {
@@ -136,6 +136,6 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public String toString() {
-        return "folder " + disk.dir();
+        return "directory " + disk.dir();
     }
 }

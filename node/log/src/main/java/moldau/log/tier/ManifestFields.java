@@ -21,7 +21,9 @@ final class ManifestFields {
 
     static ManifestFields parse(String text) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) throw new Malformed("a manifest that is no JSON object");
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                throw new Malformed("a manifest that is not a JSON object");
+            }
             ManifestFields fields = read(parser);
             if (parser.nextToken() != null) throw new Malformed("a manifest with text after its end");
             return fields;
@@ -80,7 +82,7 @@ final class ManifestFields {
     }
 
     private <T> T field(String name, Class<T> type) {
-        if (!type.isInstance(all.get(name))) throw new Malformed("a manifest without a proper " + name);
+        if (!type.isInstance(all.get(name))) throw new Malformed("a manifest without a valid " + name);
         return type.cast(all.get(name));
     }
 }

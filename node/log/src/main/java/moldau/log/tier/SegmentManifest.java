@@ -152,7 +152,7 @@ record SegmentManifest(
             return of(ManifestFields.parse(StandardCharsets.UTF_8.decode(bytes).toString()));
         } catch (IllegalArgumentException | ArithmeticException | java.nio.BufferUnderflowException
                 | ZstdException e) {
-            throw new Malformed("a damaged manifest: " + e);
+            throw new Malformed("a corrupt manifest: " + e);
         }
     }
 

@@ -315,7 +315,7 @@ public final class SegmentObjects {
                         packed.length == chunk.limit() ? packed : Arrays.copyOf(packed, chunk.limit()), bytes));
             }
         } catch (ZstdException e) {
-            throw new Malformed("chunk " + number + " of " + key + " is damaged: " + e.getMessage());
+            throw new Malformed("chunk " + number + " of " + key + " is corrupt: " + e.getMessage());
         }
         if (chunk.remaining() != bytes) throw new Malformed("chunk " + number + " of " + key + " has the wrong size");
         return chunk;

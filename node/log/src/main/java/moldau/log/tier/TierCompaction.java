@@ -102,7 +102,7 @@ public final class TierCompaction implements AutoCloseable {
         }
         trim(pieces);
         if (pieces.stream().allMatch(TierCompaction::isClean)) {
-            throw new Malformed("one segment has more keys than the table of keys has room for: raise"
+            throw new Malformed("one segment has more keys than the compaction buffer can hold: raise"
                     + " log.cleaner.dedupe.buffer.size, and the heap to eight times that size");
         }
         sieve.rewind();

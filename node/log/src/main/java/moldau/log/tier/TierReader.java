@@ -160,7 +160,7 @@ public final class TierReader {
         /// @return one batch or more; null at the end
         ByteBuffer next() {
             try {
-                if (position < 0 || position > segment.bytes()) throw new Malformed("its index leads nowhere");
+                if (position < 0 || position > segment.bytes()) throw new Malformed("its index points to no batch");
                 while (!isOver && position < segment.bytes()) {
                     ByteBuffer wanted = wanted(window());
                     if (wanted != null) return wanted;
@@ -168,7 +168,7 @@ public final class TierReader {
                 return null;
             } catch (Malformed damage) {
                 objects.forget(segment);
-                throw new Malformed("the copy of " + segment + " is damaged at byte " + position + ": "
+                throw new Malformed("the remote segment " + segment + " is corrupt at byte " + position + ": "
                         + damage.getMessage());
             }
         }
@@ -178,10 +178,10 @@ public final class TierReader {
             ByteBuffer window = fetched;
             while (true) {
                 int size = Batch.sizeAt(window, 0, window.limit());
-                if (size > segment.bytes() - position) throw new Malformed("a batch is cut off");
+                if (size > segment.bytes() - position) throw new Malformed("a batch is truncated");
                 if (size >= 0 && size <= window.limit()) return window;
                 ByteBuffer more = objects.log(segment, position + window.limit(), runBytes);
-                if (!more.hasRemaining()) throw new Malformed("a batch is cut off");
+                if (!more.hasRemaining()) throw new Malformed("a batch is truncated");
                 window = window.limit() == 0 ? more
                         : ByteBuffer.allocate(window.limit() + more.limit()).put(window).put(more).flip();
             }
@@ -195,7 +195,7 @@ public final class TierReader {
                 if (batch.baseOffset() < next || batch.nextOffset() > segment.end() || !batch.isIntact()) {
                     // What is good before it is served first.
                     if (start >= 0) break;
-                    throw new Malformed("a batch is not as it was written");
+                    throw new Malformed("a batch failed verification");
                 }
                 isOver = batch.baseOffset() >= piece.to();
                 if (isOver) break;

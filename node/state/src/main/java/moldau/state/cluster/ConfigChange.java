@@ -200,8 +200,8 @@ final class ConfigChange {
         List<String> cordoned = parts(before.get(CORDONED));
         boolean isLess = cordoned.containsAll(parts(after.get(CORDONED)));
         if (!isDirect || isLess) return Problem.NONE;
-        return new Problem(Errors.INVALID_CONFIG, "A controller can only take directories out of " + CORDONED
-                + "; ask a broker to add some.");
+        return new Problem(Errors.INVALID_CONFIG, "A request to a controller can only remove directories from "
+                + CORDONED + ". To add one, send the request to a broker.");
     }
 
     private Problem checkResource(ConfigResource resource) {

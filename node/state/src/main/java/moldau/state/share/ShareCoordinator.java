@@ -74,7 +74,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     public Decision<ShareStateRecord, StateAnswer> ask(StateQuestion question, long nowMs) {
         SharePartitionKey key = question.key();
         if (key.group().isEmpty() || key.partition() < 0) {
-            return refuse(Errors.INVALID_REQUEST, "A share partition needs a group and a partition from 0 on.");
+            return refuse(Errors.INVALID_REQUEST,
+                    "A share partition needs a group id and a non-negative partition number.");
         }
         if (!(question instanceof StateQuestion.Delete) && key.partition() >= partitions.of(key.topicId())) {
             return refuse(Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
@@ -131,7 +132,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         if (leaderEpoch < 0) return StateAnswer.refusal(Errors.INVALID_REQUEST, "A leader epoch cannot be negative.");
         if (known == null) {
             return StateAnswer.refusal(Errors.INVALID_REQUEST,
-                    "The group has not begun with this partition: a member has to subscribe to its topic first.");
+                    "The share partition is not initialized: a member has to subscribe to its topic first.");
         }
         return leaderEpoch < known.now.leaderEpoch() ? StateAnswer.refusal(Errors.FENCED_LEADER_EPOCH, null) : null;
     }

@@ -390,11 +390,11 @@ public final class SharePartition {
     private Objection check(String member, Acknowledgement said, DeliveryRules rules) {
         if (said.kind() == Acknowledgement.Kind.RENEW && !rules.mayRenew()) {
             return new Objection(Errors.INVALID_RECORD_STATE,
-                    "The group does not let locks be renewed: share.renew.acknowledge.enable is false.");
+                    "The group does not allow renewing locks: share.renew.acknowledge.enable is false.");
         }
         if (said.last() >= end) {
             return new Objection(start == end ? Errors.INVALID_RECORD_STATE : Errors.INVALID_REQUEST,
-                    "Offset " + said.last() + " has not been handed out by this leader.");
+                    "Offset " + said.last() + " has not been delivered by this leader.");
         }
         // What lies before the start is finished, whoever did it: there is nothing to object to, or to keep.
         if (said.first() < start && said.kind() == Acknowledgement.Kind.RENEW) return notHeld(said.first());
@@ -410,7 +410,7 @@ public final class SharePartition {
 
     private static Objection notHeld(long offset) {
         return new Objection(Errors.INVALID_RECORD_STATE, "The member does not hold offset " + offset
-                + ": its lock has run out (share.record.lock.duration.ms), or it was acknowledged before.");
+                + ": its lock has expired (share.record.lock.duration.ms), or it was already acknowledged.");
     }
 
     /// The member is gone: what it holds is for others.

@@ -118,22 +118,24 @@ public record GroupTopology(StreamsGroupTopologyValue value) {
     public String fault() {
         var ids = new HashSet<String>();
         for (Subtopology each : subtopologies()) {
-            String fault = ids.add(each.subtopologyId()) ? fault(each) : "is there twice";
+            String fault = ids.add(each.subtopologyId()) ? fault(each) : "appears twice";
             if (!fault.isEmpty()) return "Sub-topology " + each.subtopologyId() + " " + fault + ".";
         }
         var open = new TreeSet<>(TopologyLayout.repartitions(this).keySet());
         open.removeAll(TopologyLayout.counts(this, _ -> 1).keySet());
-        return open.isEmpty() ? "" : "The number of partitions of " + open.first()
-                + " cannot be told: nothing writes to it that reads a topic whose number is known.";
+        return open.isEmpty() ? "" : "The number of partitions of " + open.first() + " cannot be determined: no"
+                + " sub-topology that writes to it has an input with a known number of partitions.";
     }
 
     private static String fault(Subtopology subtopology) {
         if (inputs(subtopology).isEmpty()) return "reads no topic";
         for (TopicInfo each : subtopology.stateChangelogTopics()) {
-            if (each.partitions() != 0) return "fixes the partitions of " + each.name() + ", which follow its tasks";
+            if (each.partitions() != 0) {
+                return "sets the number of partitions of " + each.name() + ", which must follow from its tasks";
+            }
         }
         for (TopicInfo each : subtopology.repartitionSourceTopics()) {
-            if (each.partitions() < 0) return "wants " + each.partitions() + " partitions for " + each.name();
+            if (each.partitions() < 0) return "asks for " + each.partitions() + " partitions for " + each.name();
         }
         for (Copartition each : subtopology.copartitionGroups()) {
             if (!areWithin(each.sourceTopics(), subtopology.sourceTopics())

@@ -74,11 +74,12 @@ public record TopologyLayout(
             } else if (found != needed) {
                 return stopped(topology, GroupStatus.INCORRECTLY_PARTITIONED_TOPICS, "Topic " + each.name() + " has "
                         + found + " partitions, but the application needs " + needed + ": its topology or the"
-                        + " partitions of a topic it reads have changed. Go back, or reset the application.");
+                        + " partitions of an input topic have changed. Undo the change, or reset the application.");
             }
         }
         Status obstacle = missing.isEmpty() ? null : GroupStatus.MISSING_INTERNAL_TOPICS.because(
-                "Internal topics have yet to be made: " + some(missing.stream().map(TopicInfo::name).toList()) + ".");
+                "Internal topics have not been created yet: " + some(missing.stream().map(TopicInfo::name).toList())
+                        + ".");
         return new TopologyLayout(topology, obstacle, counts, missing);
     }
 
@@ -144,8 +145,8 @@ public record TopologyLayout(
             most = Math.max(most, counts.get(each));
         }
         if (Set.copyOf(fixed.values()).size() > 1) {
-            return "Topics that are joined need equal numbers of partitions, but these have " + fixed
-                    + ". Repartition one of them, or create the topics anew.";
+            return "Joined topics must be co-partitioned, but their numbers of partitions differ: " + fixed
+                    + ". Repartition one of them, or recreate the topics.";
         }
         for (String each : joined) counts.put(each, fixed.isEmpty() ? most : fixed.firstEntry().getValue());
         return "";

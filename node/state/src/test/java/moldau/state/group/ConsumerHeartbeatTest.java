@@ -90,7 +90,7 @@ final class ConsumerHeartbeatTest {
         ConsumerGroupHeartbeatResponse fenced = m1.ask(m1.request().withMemberEpoch(3));
 
         assertEquals(Errors.FENCED_MEMBER_EPOCH, fenced.errorCode());
-        assertEquals("The member is in epoch 2, not 3. It has to give up its assignment and join again.",
+        assertEquals("The member's epoch is 2, not 3. It must give up its assignment and rejoin.",
                 fenced.errorMessage());
     }
 
@@ -169,7 +169,7 @@ final class ConsumerHeartbeatTest {
         invalid("A member that joins has to name its topics or a regular expression.",
                 m1.joining().withSubscribedTopicNames(null));
         invalid("Only a member with an instance id can leave temporarily.", m1.request().withMemberEpoch(-2));
-        invalid("There is no member epoch -3.", m1.request().withMemberEpoch(-3));
+        invalid("Member epoch -3 is not valid.", m1.request().withMemberEpoch(-3));
 
         assertEquals(0, stage.log.endOffset());
     }

@@ -170,7 +170,8 @@ class AccessTest {
                     rule(ResourceType.TOPIC, "secret", PatternType.LITERAL, AclOperation.ALL))).all());
         }
         String log = Files.readString(node.log());
-        assertTrue(log.contains("User:ANONYMOUS at 127.0.0.1 was refused CreateTopics: CREATE TOPIC new"), log);
+        assertTrue(log.contains("User:ANONYMOUS at 127.0.0.1 was refused CreateTopics: CREATE TOPIC new"),
+                log);
     }
 
     private static List<ApiVersion> offered() throws IOException {

@@ -48,7 +48,7 @@ class FewOpenFilesTest {
             // Those that the node does not take wait in the kernel's queue.
             for (int i = 0; i < LIMIT; i++) sockets.add(new Socket("127.0.0.1", node.port()));
             write(producer);
-            assertTrue(node.text().contains("may have only " + LIMIT + " files open"), node.text());
+            assertTrue(node.text().contains("can have only " + LIMIT + " files open"), node.text());
             node.awaitLine("New connections wait");
             for (Socket each : sockets) each.close();
 

@@ -76,6 +76,7 @@ class NotThereYetTest {
     private static void assertOff(Future<?> answer) {
         Throwable why = assertThrows(ExecutionException.class, answer::get).getCause();
         assertInstanceOf(SecurityDisabledException.class, why);
-        assertEquals("No Authorizer is configured.", why.getMessage());
+        assertEquals("No Authorizer is configured. To use ACLs, set authorizer.class.name on every node.",
+                why.getMessage());
     }
 }

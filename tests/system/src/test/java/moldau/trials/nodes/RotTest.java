@@ -130,7 +130,7 @@ class RotTest {
             brokers.await("t", each -> each.isr().size() == 3);
 
             awaitMended(log, written);
-            assertTrue(Files.readString(brokers.broker(2).log()).contains("were cut off"));
+            assertTrue(Files.readString(brokers.broker(2).log()).contains("was truncated to offset"));
             assertEquals(sent, read(brokers));
         }
     }
@@ -166,7 +166,7 @@ class RotTest {
             }
             brokers.produce("other", "served");
             brokers.produce("t", "appended");
-            assertTrue(Files.readString(brokers.broker(1).log()).contains("t-0 cannot be mended"));
+            assertTrue(Files.readString(brokers.broker(1).log()).contains("t-0 cannot be repaired"));
 
             // Its owner gives up what is damaged: what is behind stays, also when the log is opened again.
             int behind = BATCHES / 2 + 1;

@@ -58,10 +58,10 @@ class BadCallersTest {
 
     /// Who comes with a certificate to a listener that wants one, and what the node's log says of it.
     private enum Certified {
-        WITHOUT("it shows no certificate of an authority in our truststore"),
+        WITHOUT("it presented no certificate from a CA in the local truststore"),
         EXPIRED("its certificate has expired"),
-        FOREIGN("it shows no certificate of an authority in our truststore"),
-        SELF_SIGNED("it shows no certificate of an authority in our truststore");
+        FOREIGN("it presented no certificate from a CA in the local truststore"),
+        SELF_SIGNED("it presented no certificate from a CA in the local truststore");
 
         private final String told;
 
@@ -86,7 +86,7 @@ class BadCallersTest {
     private enum Pretending {
         LATE("its certificate has expired"),
         ELSEWHERE("No subject alternative names matching IP address 127.0.0.1 found"),
-        ALONE("its certificate was issued by nobody in our truststore");
+        ALONE("its certificate was not issued by a CA in the local truststore");
 
         private final String told;
 
@@ -177,7 +177,7 @@ class BadCallersTest {
         int before = node.text().length();
 
         assertInstanceOf(SslAuthenticationException.class, refusedByTheirs(settings));
-        refusedByOurs(settings, "it does not accept our certificate, or misses one");
+        refusedByOurs(settings, "it rejected the local certificate, or requires one");
 
         String log = node.text().substring(before);
         assertTrue(log.contains("on listener CERTIFIED failed: " + row.told), log);

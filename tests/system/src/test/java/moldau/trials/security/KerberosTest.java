@@ -280,7 +280,7 @@ class KerberosTest {
         kdc.deletePrincipal("gone@" + REALM);
         try (var admin = moldau.client.Admin.open(ours("gone"))) {
             String why = assertThrows(Refused.class, admin::topics).getMessage();
-            assertTrue(why.contains("Kerberos gives no ticket to gone@" + REALM), why);
+            assertTrue(why.contains("Kerberos issued no ticket to gone@" + REALM), why);
         }
     }
 

@@ -112,7 +112,7 @@ class TlsTest {
         }
         try (var admin = moldau.client.Admin.open(ours(strangers))) {
             var failed = assertThrows(Refused.class, admin::topics);
-            assertTrue(failed.getMessage().contains("its certificate was issued by nobody in our truststore"),
+            assertTrue(failed.getMessage().contains("its certificate was not issued by a CA in the local truststore"),
                     failed.getMessage());
         }
     }
@@ -181,7 +181,7 @@ class TlsTest {
             assertThrows(RuntimeException.class, admin::topics);
         }
 
-        node.awaitLine("on listener SSL failed: it does not speak TLS here but something else, such as plain text");
+        node.awaitLine("on listener SSL failed: it sent data that is not TLS");
     }
 
     private static Map<String, Object> theirs(Pems trusted) {

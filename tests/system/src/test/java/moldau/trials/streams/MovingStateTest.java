@@ -193,7 +193,7 @@ class MovingStateTest {
         String[] settings = {"moldau.snapshot.port=-1", "moldau.snapshot.dir=" + shared,
             "moldau.snapshot.interval.ms=100"};
         String said = assertThrows(ConfigException.class, () -> instance("none", settings)).getMessage();
-        assertTrue(said.contains("no such folder"), said);
+        assertTrue(said.contains("the directory does not exist"), said);
         Files.createDirectories(shared);
         write();
         try (KafkaStreams one = instance("one", settings)) {

@@ -110,7 +110,7 @@ class RefusedResultsTest {
         Throwable thrown = end();
 
         assertInstanceOf(cause, thrown.getCause());
-        assertTrue(thrown.getMessage().contains("under exactly-once"), thrown.getMessage());
+        assertTrue(thrown.getMessage().contains("with exactly-once"), thrown.getMessage());
         assertEquals(1, told.stream().filter(each -> each.key().equals("b")).count());
         // An open transaction would hold this record back, and a committed one would come before it.
         lab.write(name + "-out", "after=0");

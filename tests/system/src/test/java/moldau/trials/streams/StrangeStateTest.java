@@ -83,7 +83,7 @@ class StrangeStateTest {
                 .count(moldau.streams.kstream.Materialized.as("counts"));
         String said = failure(builder, "grown");
         assertTrue(said.contains("grown-counts-changelog has 2 partitions, but the application needs 5"), said);
-        assertTrue(said.contains("start afresh"), said);
+        assertTrue(said.contains("reset the application"), said);
     }
 
     /// What the exception handler hears, after which the instance ends.

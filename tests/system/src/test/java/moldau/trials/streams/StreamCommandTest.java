@@ -97,7 +97,8 @@ class StreamCommandTest {
             Path next = Files.writeString(home.resolve("next.txt"), words("totals").describe().toString());
             Said lost = say("stream", "topology", "words", next.toString());
             assertEquals(Exit.FAILED, lost.exit());
-            assertTrue(lost.out().contains("lost   store counts: nobody reads topic words-counts-changelog"),
+            assertTrue(lost.out().contains(
+                    "lost   store counts: its changelog topic words-counts-changelog is no longer read"),
                     lost.out());
             Files.writeString(next, words("counts").describe().toString());
             assertEquals(new Said(Exit.OK, "Nothing is lost.\n", ""),

@@ -83,7 +83,7 @@ class StreamsGroupRightsTest {
     void internalTopicsAreMadeOnlyWithTheRightToCreateThem() throws InterruptedException {
         acl("allow", "Describe --topic made");
         assertTrue(join("maker", "made",
-                0).status().getFirst().statusDetail().contains("lacks the right to create made"));
+                0).status().getFirst().statusDetail().contains("is not authorized to create made"));
         assertNull(lab.admin().topic("made"));
         acl("allow", "Create --topic made");
         Lab.until("made", () -> join("maker", "made", 0).status().isEmpty());
@@ -105,6 +105,6 @@ class StreamsGroupRightsTest {
     @Test
     void whyTheClusterRefusesATopicIsTold() throws InterruptedException {
         Lab.until("told", () -> join("greedy", "thrice", 3).status().getFirst().statusDetail()
-                .contains("refuses to make thrice ("));
+                .contains("refused to create thrice ("));
     }
 }

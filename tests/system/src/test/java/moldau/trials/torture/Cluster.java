@@ -300,7 +300,7 @@ final class Cluster implements AutoCloseable {
         var errors = new ArrayList<String>();
         for (Member each : members()) errors.addAll(each.errors());
         // That is no bug: a fault filled the disk, and whoever runs the node is told.
-        errors.removeIf(line -> line.contains("is full: records for"));
+        errors.removeIf(line -> line.contains("is full: writes to"));
         return errors;
     }
 

@@ -143,8 +143,9 @@ public final class AclCommand {
                     "expected a user, operations and a resource, such as: alice read topic orders");
         }
         ResourceType type = Rules.resourceType(words.get(at));
-        if (!TYPES.contains(type)) throw given.grammar().misused(
-                "this command does not manage ACLs of the resource type " + words.get(at));
+        if (!TYPES.contains(type)) {
+            throw given.grammar().misused("this command does not manage ACLs of the resource type " + words.get(at));
+        }
         String name = at + 1 < words.size() ? words.get(at + 1) : "";
         if (type == ResourceType.CLUSTER) {
             if (!List.of("", "*", ResourceType.CLUSTER_NAME).contains(name)) {
@@ -152,8 +153,9 @@ public final class AclCommand {
             }
             name = ResourceType.CLUSTER_NAME;
         }
-        if (name.isEmpty()) throw given.grammar().misused("the name of the " + Rules.word(type)
-                + " is missing; '*' matches all");
+        if (name.isEmpty()) {
+            throw given.grammar().misused("the name of the " + Rules.word(type) + " is missing; '*' matches all");
+        }
         boolean isPrefix = name.length() > 1 && name.endsWith("*");
         String plain = isPrefix ? name.substring(0, name.length() - 1) : name;
         byte pattern = (isPrefix ? PatternType.PREFIXED : PatternType.LITERAL).code();

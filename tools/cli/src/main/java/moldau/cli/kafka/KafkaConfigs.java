@@ -132,8 +132,9 @@ final class KafkaConfigs {
             throw given.grammar().misused("'" + each + "' is not an entity type. Choose from "
                     + String.join(", ", TYPES) + ".");
         }
-        if (types.isEmpty()) throw given.grammar().misused(
-                "Give --entity-type, or an option such as --topic or --user.");
+        if (types.isEmpty()) {
+            throw given.grammar().misused("Give --entity-type, or an option such as --topic or --user.");
+        }
         if (types.size() > 1 && !(types.size() == 2 && types.containsAll(List.of("users", "clients")))) {
             throw given.grammar().misused("Give one entity type. Only users and clients can be combined.");
         }
@@ -172,8 +173,9 @@ final class KafkaConfigs {
             throw given.grammar().misused(
                     "With --alter, each --entity-type needs its own --entity-name or --entity-default.");
         }
-        if (names.size() > types.size()) throw given.grammar().misused(
-                "Each --entity-name or --entity-default needs its own --entity-type.");
+        if (names.size() > types.size()) {
+            throw given.grammar().misused("Each --entity-name or --entity-default needs its own --entity-type.");
+        }
         var parts = new ArrayList<QuotaConfigs.Part>();
         for (int i = 0; i < types.size(); i++) {
             parts.add(new QuotaConfigs.Part(types.get(i), i < names.size() ? names.get(i) : null));

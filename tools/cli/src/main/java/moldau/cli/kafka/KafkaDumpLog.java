@@ -84,7 +84,7 @@ final class KafkaDumpLog {
                 default -> err.println("Ignoring unknown file " + file);
             }
         } catch (Malformed | BufferUnderflowException damaged) {
-            throw Failure.of(Exit.FAILED, "M-2015 DAMAGED_FILE", file + " is damaged: " + damaged.getMessage());
+            throw Failure.of(Exit.FAILED, "M-2015 DAMAGED_FILE", file + " is corrupt: " + damaged.getMessage());
         }
     }
 

@@ -31,8 +31,9 @@ final class PartitionsFile {
                 if (token == JsonToken.START_OBJECT) depth++;
                 if (token == JsonToken.END_OBJECT && depth-- == 2) {
                     var at = new TopicPartition(topic, partition);
-                    if (topic.isEmpty() || partition < 0) throw Failure.usage(
-                            "a partition entry has no topic or no partition number");
+                    if (topic.isEmpty() || partition < 0) {
+                        throw Failure.usage("a partition entry has no topic or no partition number");
+                    }
                     if (!found.add(at)) {
                         throw Failure.usage("Partition reassignment contains duplicate topic partitions: " + at);
                     }

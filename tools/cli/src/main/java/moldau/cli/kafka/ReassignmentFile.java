@@ -71,8 +71,9 @@ record ReassignmentFile(
     }
 
     private void add(Row row) {
-        if (row.topic.isEmpty() || row.partition < 0) throw refused(
-                "a partition entry has no topic or no partition number");
+        if (row.topic.isEmpty() || row.partition < 0) {
+            throw refused("a partition entry has no topic or no partition number");
+        }
         var at = new TopicPartition(row.topic, row.partition);
         if (row.replicas.isEmpty()) throw refused("Partition replica list cannot be empty");
         if (!row.directories.isEmpty() && row.directories.size() != row.replicas.size()) {

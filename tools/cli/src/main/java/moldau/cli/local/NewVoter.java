@@ -53,8 +53,9 @@ public record NewVoter(int node, Uuid directory, List<AddRaftVoterRequest.Listen
                 break;
             }
         }
-        if (found.isEmpty()) throw new IllegalArgumentException(
-                "listeners includes none of the controller.listener.names");
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("listeners includes none of the controller.listener.names");
+        }
         return found;
     }
 

@@ -76,8 +76,9 @@ public final class Arguments {
     /// As above, of what may not be below `least`.
     public int integer(String option, int otherwise, int least) {
         int number = integer(option, otherwise);
-        if (has(option) && number < least) throw grammar.misused(option + " must be at least " + least + ", not "
-                + number);
+        if (has(option) && number < least) {
+            throw grammar.misused(option + " must be at least " + least + ", not " + number);
+        }
         return number;
     }
 

@@ -95,8 +95,9 @@ public final class SchemaCommand {
     }
 
     private static SchemaDefinition source(Terminal terminal, Arguments given) {
-        if (given.words().size() != 2) throw given.grammar().misused(
-                "expected a subject and a file, or - for standard input");
+        if (given.words().size() != 2) {
+            throw given.grammar().misused("expected a subject and a file, or - for standard input");
+        }
         return SchemaSource.read(terminal, given, given.words().getLast());
     }
 

@@ -73,8 +73,9 @@ public final class HistoryCommand {
         ZoneId zone = given.has("--utc") ? ZoneOffset.UTC : ZoneId.systemDefault();
         long nowMs = System.currentTimeMillis();
         long spanMs = given.has("--for") ? given.durationMs("--for") : given.has("--at") ? AT_MS : LATELY_MS;
-        if (spanMs < NodeHistory.STEP_MS || spanMs > NodeHistory.KEPT_MS) throw grammar.misused(
-                "--for must be between 10s and 31d");
+        if (spanMs < NodeHistory.STEP_MS || spanMs > NodeHistory.KEPT_MS) {
+            throw grammar.misused("--for must be between 10s and 31d");
+        }
         long fromMs = given.has("--at") ? time(given.get("--at", ""), nowMs, zone) : nowMs - spanMs;
         if (fromMs < 0) throw grammar.misused("--at must be a time such as 03:00, -8h, 2026-11-01 or 2026-11-01T03:00");
         if (fromMs >= nowMs) throw grammar.misused("--at is in the future");

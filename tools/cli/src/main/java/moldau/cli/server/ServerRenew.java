@@ -40,8 +40,9 @@ public final class ServerRenew {
         given.require("--token-file", "--join");
         given.exclude("--host", "--join");
         for (String each : given.all("--host")) {
-            if (!each.matches(Invitations.HOST)) throw given.grammar().misused("'" + each
-                    + "' is not a valid host name");
+            if (!each.matches(Invitations.HOST)) {
+                throw given.grammar().misused("'" + each + "' is not a valid host name");
+            }
         }
         var renewal = new ServerRenew();
         try {

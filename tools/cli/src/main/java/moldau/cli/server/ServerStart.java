@@ -82,8 +82,9 @@ public final class ServerStart {
         given.require("--token-file", "--join");
         if (NodeOptions.file(given) == null) return;
         for (String each : List.of("--secure", "--listen", "--join")) {
-            if (given.has(each)) throw given.grammar().misused(each
-                    + " generates the node's settings, so it takes no file");
+            if (given.has(each)) {
+                throw given.grammar().misused(each + " generates the node's settings, so it takes no file");
+            }
         }
         NodeOptions.refusePort(given);
     }

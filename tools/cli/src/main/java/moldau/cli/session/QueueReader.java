@@ -62,8 +62,10 @@ public final class QueueReader implements AutoCloseable {
             // This flushes.
             if (!terminal.out().checkError()) verdicts.forEach(Runnable::run);
         }
-        if (!worker.isDecided()) throw Failure.of(Exit.FAILED, "OUTPUT",
-                "the output was closed; records that were not printed will be delivered again");
+        if (!worker.isDecided()) {
+            throw Failure.of(Exit.FAILED, "OUTPUT",
+                    "the output was closed; records that were not printed will be delivered again");
+        }
         worker.commitLater();
         warn();
         if (taken.isEmpty()) Output.endIfUnread();

@@ -53,8 +53,9 @@ public final class Consume {
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
-        if (given.has("--partition") && wanted.only() == null) throw given.grammar().misused(
-                "-p can be used with only one topic");
+        if (given.has("--partition") && wanted.only() == null) {
+            throw given.grammar().misused("-p can be used with only one topic");
+        }
         if (given.has("--share")) ConsumeQueue.check(given, wanted, span(given));
         return Session.run(terminal, given, wanted.only(), cluster -> consume(terminal, given, cluster, wanted));
     }
@@ -82,8 +83,9 @@ public final class Consume {
         given.exclude("--exit", "--follow");
         given.exclude("--group", "--partition");
         Decoding.check(given);
-        if (starts(given) > 1) throw given.grammar().misused(
-                "give only one of --from-beginning, --latest and -o OFFSET");
+        if (starts(given) > 1) {
+            throw given.grammar().misused("give only one of --from-beginning, --latest and -o OFFSET");
+        }
         if (given.has("--format") && given.all("--output").contains("json")) {
             throw given.grammar().misused("-f and -o json cannot be used together");
         }

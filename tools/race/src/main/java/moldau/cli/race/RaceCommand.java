@@ -35,8 +35,9 @@ public final class RaceCommand {
                         "the directory for the results and temporary data (default: ./moldau-race)")
                 .withHelp(), words);
         if (given == null) return Exit.OK;
-        if (!given.words().isEmpty()) throw given.grammar().misused("'" + given.words().getFirst()
-                + "' is not an option");
+        if (!given.words().isEmpty()) {
+            throw given.grammar().misused("'" + given.words().getFirst() + "' is not an option");
+        }
         List<Heat> heats = Heat.ALL.stream().filter(each -> isWanted(given, each.id())).toList();
         checkLines(given);
         checkMachine();

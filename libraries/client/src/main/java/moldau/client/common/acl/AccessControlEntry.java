@@ -11,9 +11,11 @@ public record AccessControlEntry(
     public AccessControlEntry {
         Objects.requireNonNull(principal, "principal");
         Objects.requireNonNull(host, "host");
-        if (operation == AclOperation.ANY) throw new IllegalArgumentException("A rule is about one operation, not ANY");
+        if (operation == AclOperation.ANY) {
+            throw new IllegalArgumentException("An ACL cannot have the operation ANY, which is only for filters");
+        }
         if (permissionType == AclPermissionType.ANY) {
-            throw new IllegalArgumentException("A rule allows or denies; ANY is for filters");
+            throw new IllegalArgumentException("An ACL must be ALLOW or DENY; ANY is only for filters");
         }
     }
 

@@ -130,7 +130,8 @@ public class AbstractConfig {
 
     public void logUnused() {
         Set<String> unused = unused();
-        if (!unused.isEmpty()) LoggerFactory.getLogger(getClass()).info("Nothing has read the settings {}.", unused);
+        if (!unused.isEmpty()) LoggerFactory.getLogger(getClass()).info("These settings were given but not used: {}.",
+                unused);
     }
 
     /// A copy of what was given, with variables filled in.
@@ -148,7 +149,7 @@ public class AbstractConfig {
     @SuppressWarnings("unchecked")
     public Map<String, String> originalsStrings() {
         originals.forEach((name, value) -> {
-            if (!(value instanceof String)) throw new ClassCastException("The value of " + name + " is no String.");
+            if (!(value instanceof String)) throw new ClassCastException("The value of " + name + " is not a String.");
         });
         return (Map<String, String>) (Map<String, ?>) originals();
     }

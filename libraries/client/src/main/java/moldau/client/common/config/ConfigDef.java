@@ -232,7 +232,7 @@ public class ConfigDef {
         }
         given.forEach((key, value) -> {
             if (!(key instanceof String name)) {
-                throw new ConfigException(String.valueOf(key), value, "the name of a setting is a text");
+                throw new ConfigException(String.valueOf(key), value, "the name of a setting must be a string");
             }
             named.put(name, value);
         });
@@ -458,7 +458,7 @@ public class ConfigDef {
 
         public static ValidList in(boolean isEmptyAllowed, String... validStrings) {
             if (!isEmptyAllowed && validStrings.length == 0) {
-                throw new IllegalArgumentException("A list that may not be empty needs a word that it may hold.");
+                throw new IllegalArgumentException("A list that cannot be empty needs at least one valid value.");
             }
             return new ValidList(List.of(validStrings), isEmptyAllowed, false);
         }
@@ -493,7 +493,7 @@ public class ConfigDef {
     /// A text with at least one character, all of them printable, or null.
     public static class NonEmptyStringWithoutControlChars extends DescribedValidator implements Validator {
         public NonEmptyStringWithoutControlChars() {
-            super("a text of printable characters", ValueChecks::printable);
+            super("a string of printable characters", ValueChecks::printable);
         }
 
         public static NonEmptyStringWithoutControlChars nonEmptyStringWithoutControlChars() {

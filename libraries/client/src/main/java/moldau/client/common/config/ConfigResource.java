@@ -8,7 +8,7 @@ import java.util.Objects;
 public record ConfigResource(Type type, String name) {
     public ConfigResource {
         Objects.requireNonNull(type, "A resource needs a type.");
-        Objects.requireNonNull(name, "A resource needs a name; that of the default is empty.");
+        Objects.requireNonNull(name, "A resource needs a name. Use the empty string for the default resource.");
     }
 
     public boolean isDefault() {

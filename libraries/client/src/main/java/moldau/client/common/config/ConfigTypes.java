@@ -62,7 +62,7 @@ final class ConfigTypes {
             case SHORT -> "a whole number of 16 bits";
             case LONG -> "a whole number of 64 bits";
             case DOUBLE -> "a number";
-            case LIST -> "a list, or a text with commas between its items,";
+            case LIST -> "a list, or a comma-separated string,";
             case CLASS -> "a class or the name of one";
         };
     }

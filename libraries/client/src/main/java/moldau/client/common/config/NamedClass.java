@@ -27,7 +27,7 @@ public final class NamedClass {
 
     private static Class<?> load(String setting, Object value) {
         if (!(value instanceof String name)) {
-            throw new ConfigException(setting, value, "a class or the name of one belongs here");
+            throw new ConfigException(setting, value, "it must be a class or a class name");
         }
         Class<?> found = find(name);
         if (found == null) throw new ConfigException(setting, name, "there is no such class on the class path");
@@ -75,7 +75,7 @@ public final class NamedClass {
                     + thrown.getCause(), thrown.getCause());
         } catch (ReflectiveOperationException refused) {
             throw new KafkaException(type.getName()
-                    + " cannot be made: it has to be public and not abstract", refused);
+                    + " cannot be instantiated: it has to be public and not abstract", refused);
         }
     }
 

@@ -14,9 +14,9 @@ final class ValueChecks {
 
     static Function<Object, String> range(Number min, Number max) {
         return value -> {
-            if (!(value instanceof Number number)) return "a number belongs here";
-            if (min != null && number.doubleValue() < min.doubleValue()) return "the least is " + min;
-            return max != null && number.doubleValue() > max.doubleValue() ? "the most is " + max : null;
+            if (!(value instanceof Number number)) return "it must be a number";
+            if (min != null && number.doubleValue() < min.doubleValue()) return "it must be at least " + min;
+            return max != null && number.doubleValue() > max.doubleValue() ? "it must be at most " + max : null;
         };
     }
 
@@ -37,9 +37,9 @@ final class ValueChecks {
 
     static Function<Object, String> items(List<String> words, boolean mayBeEmpty, boolean mayBeNull) {
         return value -> {
-            if (!(value instanceof List<?> items)) return mayBeNull ? null : "a list belongs here";
+            if (!(value instanceof List<?> items)) return mayBeNull ? null : "it must be a list";
             if (items.isEmpty()) return mayBeEmpty ? null : EMPTY;
-            if (new HashSet<>(items).size() < items.size()) return "an item stands in it twice";
+            if (new HashSet<>(items).size() < items.size()) return "it contains an item twice";
             if (items.stream().anyMatch(""::equals)) return "one of its items is empty";
             return words.isEmpty() || words.containsAll(items) ? null : choose(words);
         };
@@ -49,6 +49,6 @@ final class ValueChecks {
         if (!(value instanceof String text)) return null;
         if (text.isEmpty()) return EMPTY;
         List<Integer> control = text.codePoints().filter(Character::isISOControl).boxed().toList();
-        return control.isEmpty() ? null : "it holds the control characters " + control;
+        return control.isEmpty() ? null : "it contains the control characters " + control;
     }
 }

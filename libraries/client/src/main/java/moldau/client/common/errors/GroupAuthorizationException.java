@@ -17,7 +17,7 @@ public class GroupAuthorizationException extends AuthorizationException {
 
     public static GroupAuthorizationException forGroupId(String groupId) {
         return new GroupAuthorizationException(
-                "This client has no right to the group " + groupId, groupId);
+                "This client is not authorized to access the group " + groupId, groupId);
     }
 
     /// The group, or null if it is not known.

@@ -29,7 +29,7 @@ public class InvalidTopicException extends InvalidConfigurationException {
     }
 
     public InvalidTopicException(Set<String> invalidTopics) {
-        this("No valid names of topics: " + invalidTopics, invalidTopics);
+        this("Invalid topic names: " + invalidTopics, invalidTopics);
     }
 
     public InvalidTopicException(String message, Set<String> invalidTopics) {

@@ -13,7 +13,7 @@ public class TopicAuthorizationException extends AuthorizationException {
     }
 
     public TopicAuthorizationException(Set<String> unauthorizedTopics) {
-        this("This client has no right to the topics " + unauthorizedTopics, unauthorizedTopics);
+        this("This client is not authorized to access the topics " + unauthorizedTopics, unauthorizedTopics);
     }
 
     public TopicAuthorizationException(String message, Set<String> unauthorizedTopics) {

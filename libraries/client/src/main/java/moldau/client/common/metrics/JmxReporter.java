@@ -65,7 +65,7 @@ public class JmxReporter implements MetricsReporter {
         try {
             return Pattern.compile(text).asMatchPredicate();
         } catch (IllegalArgumentException bad) {
-            throw new ConfigException(setting, text, "a regular expression belongs here: " + bad.getMessage());
+            throw new ConfigException(setting, text, "it must be a regular expression: " + bad.getMessage());
         }
     }
 

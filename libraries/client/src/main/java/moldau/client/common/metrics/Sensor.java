@@ -42,7 +42,7 @@ public final class Sensor {
 
         public static RecordingLevel forId(int id) {
             if (id < 0 || id > MAX_RECORDING_LEVEL_KEY) {
-                throw new IllegalArgumentException("Recording levels go from 0 to 2; " + id + " is none.");
+                throw new IllegalArgumentException("A recording level must be between 0 and 2, not " + id + ".");
             }
             return values()[id];
         }
@@ -54,7 +54,7 @@ public final class Sensor {
         /// Whether a sensor of this level records when the level with that id is set.
         public boolean shouldRecord(int configId) {
             if (configId < 0 || configId > MAX_RECORDING_LEVEL_KEY) {
-                throw new IllegalStateException("Recording levels go from 0 to 2; " + configId + " is none.");
+                throw new IllegalStateException("A recording level must be between 0 and 2, not " + configId + ".");
             }
             return id <= configId;
         }

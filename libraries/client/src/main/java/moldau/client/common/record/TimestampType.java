@@ -23,8 +23,7 @@ public enum TimestampType {
                 return type;
             }
         }
-        throw new NoSuchElementException("No type of timestamps is named " + name
-                + ": it is CreateTime or LogAppendTime");
+        throw new NoSuchElementException("Unknown timestamp type " + name + ": expected CreateTime or LogAppendTime");
     }
 
     @Override

@@ -11,9 +11,11 @@ public record ResourcePattern(ResourceType resourceType, String name, PatternTyp
         Objects.requireNonNull(resourceType, "resourceType");
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(patternType, "patternType");
-        if (resourceType == ResourceType.ANY) throw new IllegalArgumentException("A rule is about one type, not ANY");
+        if (resourceType == ResourceType.ANY) {
+            throw new IllegalArgumentException("An ACL cannot have the resource type ANY, which is only for filters");
+        }
         if (patternType == PatternType.ANY || patternType == PatternType.MATCH) {
-            throw new IllegalArgumentException("A rule is LITERAL or PREFIXED, not " + patternType);
+            throw new IllegalArgumentException("An ACL's pattern type must be LITERAL or PREFIXED, not " + patternType);
         }
     }
 

@@ -17,8 +17,8 @@ public class BooleanDeserializer implements Deserializer<Boolean> {
             return null;
         }
         if (data.remaining() != 1) {
-            throw new SerializationException("A Boolean takes 1 byte, but " + data.remaining()
-                    + " came: they were written by another serializer");
+            throw new SerializationException("A Boolean needs 1 byte, but the data has " + data.remaining()
+                    + ". Was it written by another serializer?");
         }
         byte value = data.get(data.position());
         if (value != 0 && value != 1) {

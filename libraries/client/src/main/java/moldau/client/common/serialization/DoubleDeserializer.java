@@ -26,8 +26,8 @@ public class DoubleDeserializer implements Deserializer<Double> {
 
     private static void mustHaveSize(int size) {
         if (size != 8) {
-            throw new SerializationException("A Double takes 8 bytes, but "
-                    + size + " came: they were written by another serializer");
+            throw new SerializationException("A Double needs 8 bytes, but the data has " + size
+                    + ". Was it written by another serializer?");
         }
     }
 }

@@ -26,8 +26,8 @@ public class FloatDeserializer implements Deserializer<Float> {
 
     private static void mustHaveSize(int size) {
         if (size != 4) {
-            throw new SerializationException("A Float takes 4 bytes, but "
-                    + size + " came: they were written by another serializer");
+            throw new SerializationException("A Float needs 4 bytes, but the data has " + size
+                    + ". Was it written by another serializer?");
         }
     }
 }

@@ -26,8 +26,8 @@ public class IntegerDeserializer implements Deserializer<Integer> {
 
     private static void mustHaveSize(int size) {
         if (size != 4) {
-            throw new SerializationException("An Integer takes 4 bytes, but "
-                    + size + " came: they were written by another serializer");
+            throw new SerializationException("An Integer needs 4 bytes, but the data has " + size
+                    + ". Was it written by another serializer?");
         }
     }
 }

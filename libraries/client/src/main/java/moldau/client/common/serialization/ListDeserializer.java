@@ -35,8 +35,8 @@ public class ListDeserializer<Inner> implements Deserializer<List<Inner>> {
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         if (listClass != null || inner != null) {
-            throw new ConfigException("This ListDeserializer knows its lists already;"
-                    + " settings are only for one that was made without");
+            throw new ConfigException("This ListDeserializer is already initialized. Only one from the no-argument"
+                    + " constructor can be configured");
         }
         ListSettings settings = new ListSettings(configs, isKey);
         Class<?> type = settings.type();
@@ -113,7 +113,9 @@ public class ListDeserializer<Inner> implements Deserializer<List<Inner>> {
 
     private static int count(ByteBuffer data) {
         int count = data.getInt();
-        if (count < 0) throw new SerializationException("A list cannot have " + count + " elements: it is damaged");
+        if (count < 0) {
+            throw new SerializationException("A list cannot have " + count + " elements: the data is corrupt");
+        }
         return count;
     }
 

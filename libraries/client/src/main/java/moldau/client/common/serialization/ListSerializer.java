@@ -38,8 +38,8 @@ public class ListSerializer<Inner> implements Serializer<List<Inner>> {
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         if (inner != null) {
-            throw new ConfigException("This ListSerializer has the serializer of its elements"
-                    + " already; settings are only for one that was made without");
+            throw new ConfigException("This ListSerializer is already initialized. Only one from the no-argument"
+                    + " constructor can be configured");
         }
         Serde<Inner> serde = new ListSettings(configs, isKey).inner();
         inner = serde.serializer();

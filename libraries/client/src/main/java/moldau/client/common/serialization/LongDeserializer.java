@@ -26,8 +26,8 @@ public class LongDeserializer implements Deserializer<Long> {
 
     private static void mustHaveSize(int size) {
         if (size != 8) {
-            throw new SerializationException("A Long takes 8 bytes, but "
-                    + size + " came: they were written by another serializer");
+            throw new SerializationException("A Long needs 8 bytes, but the data has " + size
+                    + ". Was it written by another serializer?");
         }
     }
 }

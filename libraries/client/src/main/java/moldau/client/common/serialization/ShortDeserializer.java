@@ -26,8 +26,8 @@ public class ShortDeserializer implements Deserializer<Short> {
 
     private static void mustHaveSize(int size) {
         if (size != 2) {
-            throw new SerializationException("A Short takes 2 bytes, but "
-                    + size + " came: they were written by another serializer");
+            throw new SerializationException("A Short needs 2 bytes, but the data has " + size
+                    + ". Was it written by another serializer?");
         }
     }
 }

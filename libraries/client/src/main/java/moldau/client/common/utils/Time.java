@@ -31,7 +31,7 @@ public interface Time {
         synchronized (obj) {
             while (!condition.get()) {
                 long left = deadlineMs - milliseconds();
-                if (left <= 0) throw new TimeoutException("What was waited for did not happen in time.");
+                if (left <= 0) throw new TimeoutException("The condition was not met before the deadline.");
                 obj.wait(left);
             }
         }

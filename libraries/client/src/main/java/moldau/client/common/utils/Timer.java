@@ -33,14 +33,14 @@ public class Timer {
 
     /// Starts anew from the time that was read last.
     public void reset(long timeoutMs) {
-        if (timeoutMs < 0) throw new IllegalArgumentException("A timeout is 0 or more, not " + timeoutMs + ".");
+        if (timeoutMs < 0) throw new IllegalArgumentException("A timeout must be 0 or more, not " + timeoutMs + ".");
         this.timeoutMs = timeoutMs;
         startMs = nowMs;
         deadlineMs = nowMs > Long.MAX_VALUE - timeoutMs ? Long.MAX_VALUE : nowMs + timeoutMs;
     }
 
     public void resetDeadline(long deadlineMs) {
-        if (deadlineMs < 0) throw new IllegalArgumentException("A deadline is 0 or more, not " + deadlineMs + ".");
+        if (deadlineMs < 0) throw new IllegalArgumentException("A deadline must be 0 or more, not " + deadlineMs + ".");
         this.deadlineMs = deadlineMs;
         startMs = nowMs;
         timeoutMs = remainingMs();

@@ -118,7 +118,7 @@ final class CommitQueue {
 
     /// Nobody waits for it any longer. If it has not left, it never will.
     void giveUp(Commit commit) {
-        end(commit, new Unreachable("the coordinator has not taken the offsets in time"
+        end(commit, new Unreachable("the coordinator did not confirm the commit in time"
                 + (commit.failure == null ? "" : ": " + commit.failure.getMessage())));
     }
 

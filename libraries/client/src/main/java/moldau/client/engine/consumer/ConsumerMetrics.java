@@ -48,23 +48,25 @@ public final class ConsumerMetrics implements ConsumerObserver {
 
     public ConsumerMetrics(ClientRegistry registry, boolean hasGroup) {
         this.registry = registry;
-        MetricGroup fetching = registry.group(FETCHING).meter("fetch", "Fetches that were answered.", () -> fetches);
+        MetricGroup fetching = registry.group(FETCHING).meter("fetch",
+                "The number of completed fetch requests.", () -> fetches);
         all = new Flow(fetching, "all");
         fetchLatency = spread(fetching, "fetch-latency", "milliseconds that a fetch took");
         throttle = spread(fetching, "fetch-throttle-time", "milliseconds for which a quota held a fetch back");
         lags = sensor("lag", fetching, "records-lag-max", "The greatest lag of any partition.", new Max());
-        leads = sensor("lead", fetching, "records-lead-min", "The least lead of any partition.", new Min());
+        leads = sensor("lead", fetching, "records-lead-min", "The smallest lead of any partition: the distance from"
+                + " its log start offset to the position.", new Min());
         MetricGroup polling = registry.group("consumer-metrics")
                 .gauge("last-poll-seconds-ago", "Seconds since a poll began; -1 before the first.",
                         () -> secondsSince(polledNanos))
                 .average("time-between-poll-avg", "Mean milliseconds from one poll to the next.",
                         () -> betweenPollsNanos / NANOS_A_MS, () -> Math.max(0, polls - 1))
-                .average("poll-idle-ratio-avg", "The part of its time that the consumer waited in polls.",
+                .average("poll-idle-ratio-avg", "The fraction of time that the consumer spent waiting in poll().",
                         () -> idleNanos, () -> polls == 0 ? 0 : betweenPollsNanos + System.nanoTime() - polledNanos)
                 .gauge("commit-sync-time-ns-total", "Nanoseconds spent in commitSync.", () -> commitSyncNanos)
                 .gauge("committed-time-ns-total", "Nanoseconds spent in committed.", () -> committedNanos);
         longestPause = sensor("pause", polling, "time-between-poll-max",
-                "Most milliseconds from one poll to the next.", new Max());
+                "The longest time between two polls, in milliseconds.", new Max());
         if (hasGroup) addGroup(registry.group("consumer-coordinator-metrics"));
     }
 
@@ -74,18 +76,18 @@ public final class ConsumerMetrics implements ConsumerObserver {
         counted(group, Timed.JOIN, "join", spread(group, "join-time", "milliseconds that joining took"));
         counted(group, Timed.SYNC, "sync", spread(group, "sync-time", "milliseconds that syncing took"));
         Timing beats = counted(group, Timed.HEARTBEAT, "heartbeat", sensor("heartbeat", group,
-                "heartbeat-response-time-max", "Most milliseconds that a heartbeat took.", new Max()));
+                "heartbeat-response-time-max", "The longest heartbeat response time, in milliseconds.", new Max()));
         Timing rebalances = timed(Timed.REBALANCE,
                 spread(group, "rebalance-latency", "milliseconds that a rebalance took"));
         group.gauge("last-heartbeat-seconds-ago", "Seconds since a heartbeat was answered; -1 before the first.",
                         () -> secondsSince(beats.lastNanos))
                 .gauge("last-rebalance-seconds-ago", "Seconds since a rebalance ended; -1 before the first.",
                         () -> secondsSince(rebalances.lastNanos))
-                .gauge("rebalance-total", "Rebalances that came to an end.", rebalances.count::sum)
+                .gauge("rebalance-total", "The number of completed rebalances.", rebalances.count::sum)
                 .rate("rebalance-rate-per-hour", "Rebalances an hour.", () -> 3600.0 * rebalances.count.sum())
                 .gauge("rebalance-latency-total", "Milliseconds that all rebalances took.", rebalances.ms::sum)
                 .gauge("failed-rebalance-total", "Rebalances that failed.", failedRebalances::sum)
-                .rate("failed-rebalance-rate-per-hour", "Failed rebalances an hour.",
+                .rate("failed-rebalance-rate-per-hour", "Failed rebalances per hour.",
                         () -> 3600.0 * failedRebalances.sum());
         String inListener = "milliseconds that the listener took";
         timed(Timed.PARTITIONS_REVOKED, spread(group, "partition-revoked-latency", inListener));
@@ -143,10 +145,10 @@ public final class ConsumerMetrics implements ConsumerObserver {
 
         Flow(MetricGroup group, String key) {
             this.group = group.meter("records-consumed", "Records handed out.", () -> records)
-                    .meter("bytes-consumed", "Bytes of the records handed out.", () -> bytes);
-            sensor("size " + key, group, "fetch-size-avg", "Mean bytes that a fetch brought.", new Avg());
-            sizes = sensor("size " + key, group, "fetch-size-max", "Most bytes that a fetch brought.", new Max());
-            counts = sensor("count " + key, group, "records-per-request-avg", "Mean records that a fetch brought.",
+                    .meter("bytes-consumed", "Bytes of the records consumed.", () -> bytes);
+            sensor("size " + key, group, "fetch-size-avg", "The average bytes per fetch.", new Avg());
+            sizes = sensor("size " + key, group, "fetch-size-max", "The most bytes in one fetch.", new Max());
+            counts = sensor("count " + key, group, "records-per-request-avg", "The average records per fetch.",
                     new Avg());
         }
 
@@ -182,7 +184,8 @@ public final class ConsumerMetrics implements ConsumerObserver {
             lead = firstLead;
             replica = firstReplica;
             group = registry.group(FETCHING, "topic", partition.topic(), "partition", "" + partition.partition())
-                    .gauge("records-lag", "Records from the position to the end.", () -> lag)
+                    .gauge("records-lag",
+                            "The consumer lag: records from the position to the end of the partition.", () -> lag)
                     .gauge("records-lead", "Records from the start of the log to the position.",
                             () -> lead < 0 ? Double.NaN : lead)
                     .value("preferred-read-replica", "The replica that is read from; -1 for the leader.",

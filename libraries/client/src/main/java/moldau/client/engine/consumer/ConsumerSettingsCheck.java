@@ -19,14 +19,14 @@ public final class ConsumerSettingsCheck {
             for (var each : List.of(ConsumerSettings.HEARTBEAT_INTERVAL_MS, ConsumerSettings.SESSION_TIMEOUT_MS,
                     ConsumerSettings.PARTITION_ASSIGNMENT_STRATEGY)) {
                 if (!settings.isGiven(each)) continue;
-                throw new IllegalArgumentException(each.key() + " is the broker's to decide with"
-                        + " group.protocol=consumer: leave it out, or set group.protocol=classic");
+                throw new IllegalArgumentException(each.key() + " is set by the broker with group.protocol=consumer:"
+                        + " remove it, or set group.protocol=classic");
             }
             return;
         }
         if (!settings.find(ConsumerSettings.GROUP_REMOTE_ASSIGNOR).orElse("").isEmpty()) {
-            throw new IllegalArgumentException("group.remote.assignor needs group.protocol=consumer; members of a"
-                    + " classic group go by partition.assignment.strategy");
+            throw new IllegalArgumentException("group.remote.assignor needs group.protocol=consumer; a classic group"
+                    + " uses partition.assignment.strategy");
         }
         int heartbeatMs = settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS);
         int sessionMs = settings.get(ConsumerSettings.SESSION_TIMEOUT_MS);

@@ -187,7 +187,7 @@ public final class FetchedBatches<R> {
             return batches.next();
         } catch (Malformed e) {
             throw new Refused(Errors.CORRUPT_MESSAGE, partition.toString(),
-                    "what is at offset " + position + " is no batch: " + e.getMessage());
+                    "the data at offset " + position + " is not a valid batch: " + e.getMessage());
         }
     }
 
@@ -243,7 +243,7 @@ public final class FetchedBatches<R> {
 
     private Refused corrupt(Batch batch, String why) {
         return new Refused(Errors.CORRUPT_MESSAGE, partition.toString(),
-                "batch at offset " + batch.baseOffset() + " is damaged: " + why);
+                "batch at offset " + batch.baseOffset() + " is corrupt: " + why);
     }
 
     private boolean isLeftOut(Batch batch, Records records) {

@@ -181,7 +181,7 @@ public final class OffsetCommitter {
         var commit = new Commit(withEpochs(offsets), topicIds(offsets), identity, deadlineMs, callback);
         if (!offsets.isEmpty() && identity.refusal() != Errors.NONE) {
             commit.failure = new Refused(identity.refusal(), "group " + context.groupId(),
-                    identity == CommitIdentity.JOINING ? "the member is just joining anew; poll, then commit again"
+                    identity == CommitIdentity.JOINING ? "the group is rebalancing; poll, then commit again"
                             : "the consumer is not in the group now, so others may have its partitions; poll to join");
         }
         commit.isDone = offsets.isEmpty() || commit.failure != null;

@@ -178,6 +178,6 @@ public final class PartitionHandover implements HeldPartitions {
     /// Records may be read twice: that is what committing by itself promises.
     private void noteFailure(RuntimeException why) {
         if (why == null) return;
-        LOG.warn("Group {} has not taken an automatic commit: {}", context.groupId(), why.getMessage());
+        LOG.warn("An automatic offset commit of group {} failed: {}", context.groupId(), why.getMessage());
     }
 }

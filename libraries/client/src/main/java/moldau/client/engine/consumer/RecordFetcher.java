@@ -171,7 +171,7 @@ public final class RecordFetcher {
         }
         if (lacking == null) return;
         throw noPosition(lacking.getFirst(), hasGroup ? "the group has not committed an offset"
-                : "no offset to begin at", new NoOffsetForPartitionException(lacking));
+                : "no offset to start from", new NoOffsetForPartitionException(lacking));
     }
 
     /// @return false if `auto.offset.reset` is none
@@ -492,13 +492,13 @@ public final class RecordFetcher {
             if (reading.near != ReadPosition.NOBODY) {
                 holdBack(reading, Errors.message(error));
             } else if (!beginByPolicy(reading)) {
-                throw noPosition(wanted.of, "offset " + wanted.offset() + " is not there",
+                throw noPosition(wanted.of, "offset " + wanted.offset() + " is out of range",
                         new OffsetOutOfRangeException(Map.of(wanted.of, wanted.offset())));
             }
         } else if (error == Errors.CORRUPT_MESSAGE) {
             if (!damaged(reading)) {
                 throw new Refused(error, wanted.of.toString(),
-                        "what is at offset " + wanted.offset() + " is damaged");
+                        "the batch at offset " + wanted.offset() + " is corrupt");
             }
         } else if (Errors.retriable(error) || error == Errors.FENCED_LEADER_EPOCH) {
             holdBack(List.of(wanted), Errors.message(error));

@@ -107,14 +107,14 @@ final class TruncationCheck {
         } else if (!hasPolicy) {
             cuts.put(doubt, end);
         } else if (isKnown(end)) {
-            LOG.warn("The log of {} was cut: what was read from offset {} up to {} is not in it any more. The"
+            LOG.warn("The log of {} was truncated: the records read from offset {} up to {} no longer exist. The"
                     + " consumer goes back to the first of these offsets", reading.partition, end.endOffset(),
                     reading.position());
             reading.seek(end.endOffset(), end.leaderEpoch());
             reading.checked(doubt.currentEpoch());
         } else {
-            LOG.warn("The leader of {} knows nothing of epoch {}, in which offset {} was reached. The consumer goes on"
-                    + " where auto.offset.reset says", reading.partition, reading.epochToCheck(), reading.position());
+            LOG.warn("The leader of {} does not know epoch {}, in which offset {} was reached. The consumer resets its"
+                    + " position by auto.offset.reset", reading.partition, reading.epochToCheck(), reading.position());
             fetcher.beginByPolicy(reading);
         }
     }
@@ -154,7 +154,7 @@ final class TruncationCheck {
         cuts.clear();
         if (positions.isEmpty()) return;
         var first = positions.firstEntry();
-        throw RecordFetcher.noPosition(first.getKey(), "its log was cut before offset " + first.getValue(),
+        throw RecordFetcher.noPosition(first.getKey(), "its log was truncated before offset " + first.getValue(),
                 new LogTruncationException(positions, divergent));
     }
 }

@@ -143,7 +143,7 @@ public final class ClassicMember implements GroupMember {
 
     @Override
     public void subscribe(String expression) {
-        throw new IllegalArgumentException("brokers match expressions for members of group.protocol=consumer only");
+        throw new IllegalArgumentException("subscribing with a SubscriptionPattern needs group.protocol=consumer");
     }
 
     @Override

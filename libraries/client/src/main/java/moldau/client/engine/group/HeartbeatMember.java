@@ -81,7 +81,8 @@ public final class HeartbeatMember implements GroupMember {
 
     @Override
     public void subscribe(Supplier<List<String>> topics, Assignor only) {
-        throw new IllegalArgumentException("with group.protocol=consumer the broker shares out, not the program");
+        throw new IllegalArgumentException(
+                "with group.protocol=consumer the broker assigns the partitions, not the client");
     }
 
     @Override

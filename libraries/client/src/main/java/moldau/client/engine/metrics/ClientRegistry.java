@@ -47,9 +47,9 @@ public final class ClientRegistry implements AutoCloseable {
         this(namespace, clientId, Map.of(CLIENT_ID_TAG, clientId), settings, Time.SYSTEM);
         MetricGroup about = group("app-info");
         long started = Time.SYSTEM.milliseconds();
-        about.value("version", "The release of Kafka whose client this one stands for.", AppInfoParser::getVersion);
+        about.value("version", "The Kafka release that this client is compatible with.", AppInfoParser::getVersion);
         about.value("commit-id", "What this client was built from.", AppInfoParser::getCommitId);
-        about.value("start-time-ms", "When this client was made.", () -> started);
+        about.value("start-time-ms", "When this client was created.", () -> started);
     }
 
     /// @param tags what all its metrics have

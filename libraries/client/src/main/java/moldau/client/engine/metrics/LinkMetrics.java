@@ -32,17 +32,21 @@ public final class LinkMetrics {
                 .meter("outgoing-byte", "Bytes of requests.", tally::bytesOut)
                 .meter("incoming-byte", "Bytes of responses.", tally::bytesIn)
                 .meter("connection-creation", "Connections made.", tally::opened)
-                .meter("connection-close", "Connections that have ended.", tally::closed)
+                .meter("connection-close", "Connections that were closed.", tally::closed)
                 .gauge("connection-count", "Connections that are open.", () -> tally.opened() - tally.closed())
                 .average("request-size-avg", "Bytes of a request.", tally::bytesOut, tally::requests)
                 .average("request-latency-avg", "Milliseconds until a response.", tally::waitedMs, tally::responses);
         var time = new LinkMetrics(links);
-        group.gauge("io-time-ns-total", "Nanoseconds that the loop has worked.", time::workedNanos)
-                .gauge("io-wait-time-ns-total", "Nanoseconds that the loop has waited.", time::waitedNanos)
-                .average("io-ratio", "The part of its time that the loop works.", time::workedNanos, time::ageNanos)
-                .average("io-wait-ratio", "The part of its time that it waits.", time::waitedNanos, time::ageNanos)
-                .average("io-time-ns-avg", "Its work for a request or response.", time::workedNanos, transfers)
-                .average("io-wait-time-ns-avg", "Its wait for a request or response.", time::waitedNanos, transfers);
+        group.gauge("io-time-ns-total", "Nanoseconds that the event loop spent working.", time::workedNanos)
+                .gauge("io-wait-time-ns-total", "Nanoseconds that the event loop spent waiting.", time::waitedNanos)
+                .average("io-ratio", "The fraction of time that the event loop spends working.", time::workedNanos,
+                        time::ageNanos)
+                .average("io-wait-ratio", "The fraction of time that the event loop spends waiting.", time::waitedNanos,
+                        time::ageNanos)
+                .average("io-time-ns-avg", "The event loop's working time per request or response.", time::workedNanos,
+                        transfers)
+                .average("io-wait-time-ns-avg", "The event loop's waiting time per request or response.",
+                        time::waitedNanos, transfers);
     }
 
     private double ageNanos() {

@@ -85,7 +85,7 @@ public final class TelemetryPush implements AutoCloseable {
         if (!isEnabled) {
             throw new IllegalStateException("A client has an instance id only with enable.metrics.push=true");
         }
-        if (timeout.isNegative()) throw new IllegalArgumentException("A time-out is at least 0, not " + timeout);
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout must be at least 0, not " + timeout);
         links.failure().check();
         if (!instanceId.isDone()) links.loop().insist(this::begin);
         try {

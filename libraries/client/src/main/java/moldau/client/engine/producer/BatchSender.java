@@ -248,7 +248,7 @@ final class BatchSender {
     String reason(ProducerBatch batch) {
         if (batch.failure != null) return batch.failure.getMessage();
         Leaders.Topic topic = leaders.topic(batch.lane.topic());
-        if (topic == null) return "nothing is known of topic " + batch.lane.topic();
+        if (topic == null) return "there is no metadata for topic " + batch.lane.topic();
         int leader = topic.leader(batch.lane.partition());
         if (leader == Leaders.NOBODY) return batch.lane + " has no leader";
         // Whoever sends much always has something under way.

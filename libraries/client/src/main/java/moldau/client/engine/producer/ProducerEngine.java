@@ -312,9 +312,10 @@ public final class ProducerEngine {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException late) {
-            LOG.warn("The producer is closed after {} ms, though not all is written: {}", timeoutMs, waitingFor());
+            LOG.warn("The producer was closed after {} ms, before all records were written: {}", timeoutMs,
+                    waitingFor());
         } catch (ExecutionException | Unreachable | TransactionFailure e) {
-            LOG.warn("The producer is closed without having ended its transaction: {}", e.getMessage());
+            LOG.warn("The producer was closed with an open transaction: {}", e.getMessage());
         }
     }
 

@@ -25,7 +25,7 @@ public final class ProducerMetrics implements SendObserver {
         OFFSETS("txn-send-offsets", "sendOffsetsToTransaction()"),
         COMMIT("txn-commit", "commitTransaction()"),
         ABORT("txn-abort", "abortTransaction()"),
-        TOPIC("metadata-wait", "waiting to hear of topics"),
+        TOPIC("metadata-wait", "waiting for topic metadata"),
         ROOM("bufferpool-wait", "waiting for room in buffer.memory");
 
         private final String metric;
@@ -86,15 +86,16 @@ public final class ProducerMetrics implements SendObserver {
         }
         all.showIn(group, "compression-rate-avg")
                 .average("records-per-request-avg", "Records in a request.", all.records::sum, requests::sum)
-                .meter("batch-split", "Batches that were too large and went in halves.", splits::sum)
+                .meter("batch-split", "Batches that were too large and were split.", splits::sum)
                 .meter("buffer-exhausted", "Records that failed for a full buffer.memory.", exhausted::sum)
                 .rate("bufferpool-wait-ratio", "Share of the time that threads waited for room.",
                         () -> nanos[Timed.ROOM.ordinal()].sum() / NANOS_A_SECOND);
         batchSize = spread(group, "", "batch-size", "Bytes of a batch as it is sent");
         recordSize = spread(group, "", "record-size", "Bytes of a batch's largest record");
         queueTime = spread(group, "", "record-queue-time", "Milliseconds from a batch's first record until it leaves");
-        latency = spread(group, "", "request-latency", "Milliseconds until records are answered");
-        throttleTime = spread(group, "", "produce-throttle-time", "Milliseconds that a broker held this producer up");
+        latency = spread(group, "", "request-latency", "Milliseconds until a produce request is answered");
+        throttleTime = spread(group, "", "produce-throttle-time",
+                "Milliseconds for which a broker throttled this producer");
     }
 
     private Sensor spread(MetricGroup in, String prefix, String name, String description) {
@@ -108,12 +109,13 @@ public final class ProducerMetrics implements SendObserver {
     public void watch(ProducerEngine engine, long bufferBytes) {
         LinkMetrics.register(group, engine.links());
         group.gauge("buffer-total-bytes", "The setting buffer.memory.", () -> bufferBytes)
-                .gauge("buffer-available-bytes", "Bytes of buffer.memory that no record takes.",
+                .gauge("buffer-available-bytes", "Bytes of buffer.memory that are not in use.",
                         () -> bufferBytes - engine.load().bytesHeld())
-                .gauge("waiting-threads", "Threads that wait for room.", () -> engine.load().waitingThreads())
-                .gauge("requests-in-flight", "Requests with records that are not answered yet.",
+                .gauge("waiting-threads",
+                        "Threads that are waiting for buffer memory.", () -> engine.load().waitingThreads())
+                .gauge("requests-in-flight", "Produce requests in flight.",
                         () -> engine.load().requestsUnderWay())
-                .gauge("metadata-age", "Seconds since a broker told of topics.",
+                .gauge("metadata-age", "The age of the metadata, in seconds.",
                         () -> engine.leaders().ageMs() / 1000);
     }
 
@@ -164,7 +166,7 @@ public final class ProducerMetrics implements SendObserver {
     private Sensor latencyOf(int broker) {
         String node = "node-" + broker;
         return spread(registry.group("producer-node-metrics", "node-id", node), node + ".", "request-latency",
-                "Milliseconds until this broker answers records");
+                "Milliseconds until this broker answers a produce request");
     }
 
     @Override

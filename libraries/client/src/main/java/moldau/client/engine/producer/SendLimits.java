@@ -87,8 +87,8 @@ record SendLimits(
         if (s.get(ProducerSettings.ENABLE_IDEMPOTENCE)) checkUnderWay(s);
         if (s.get(ProducerSettings.TRANSACTION_TWO_PHASE_COMMIT_ENABLE)
                 && s.isGiven(ProducerSettings.TRANSACTION_TIMEOUT_MS)) {
-            throw new IllegalArgumentException("With transaction.two.phase.commit.enable a transaction has no"
-                    + " time-out: leave transaction.timeout.ms out");
+            throw new IllegalArgumentException("With transaction.two.phase.commit.enable a transaction has no timeout:"
+                    + " remove transaction.timeout.ms");
         }
     }
 

@@ -27,7 +27,7 @@ final class SenderAlarm {
     /// A bug in what follows an answer would end in a future that nobody looks at: the loop is to fail of it.
     Void raise(Throwable bug) {
         loop.insist(() -> {
-            throw new IllegalStateException("the producer has failed on an answer", bug);
+            throw new IllegalStateException("the producer failed while handling a response", bug);
         });
         return null;
     }

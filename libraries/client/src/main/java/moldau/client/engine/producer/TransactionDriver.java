@@ -106,8 +106,8 @@ public final class TransactionDriver {
 
     private void call(Supplier<Call> event, long timeoutMs) {
         if (links.loop().isCurrent()) {
-            throw new IllegalStateException("A callback cannot wait for a transaction: it runs on the thread that"
-                    + " would do the work. Call this from a thread of the program's");
+            throw new IllegalStateException("A callback cannot wait for a transaction, because it runs on the"
+                    + " producer's I/O thread. Call this from an application thread");
         }
         Call call;
         CompletableFuture<TransactionFailure> result;
@@ -144,8 +144,9 @@ public final class TransactionDriver {
             return result.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             RuntimeException trouble = lastTrouble;
-            throw new Unreachable(call.kind + " has no result after " + timeoutMs + " ms (max.block.ms)"
-                    + (trouble == null ? "" : ": " + trouble.getMessage()) + "; it goes on, call it again");
+            throw new Unreachable(call.kind + " did not complete within " + timeoutMs + " ms (max.block.ms)"
+                    + (trouble == null ? ""
+                    : ": " + trouble.getMessage()) + "; it is still in progress, so call it again");
         } catch (InterruptedException e) {
             throw Unreachable.interrupted();
         } catch (ExecutionException impossible) {

@@ -98,7 +98,9 @@ final class TransactionMachine {
         if (repeats(Call.Kind.INIT) && (running != null || !beginsItself)) return unheard;
         if (!beginsItself) {
             checkUsable(Call.Kind.INIT.toString());
-            if (stage != Stage.NEW) throw new IllegalStateException("initTransactions() comes once, first of all");
+            if (stage != Stage.NEW) {
+                throw new IllegalStateException("initTransactions() must be called first, and only once");
+            }
         }
         giveUp(aborted(), false);
         finish(new TransactionFailure(aborted(), false, false));
@@ -109,7 +111,7 @@ final class TransactionMachine {
         checkUsable("beginTransaction()");
         if (stage != Stage.READY) {
             throw new IllegalStateException(stage == Stage.NEW ? "initTransactions() comes before beginTransaction()"
-                    : "The transaction before is still open: commit or abort it before beginTransaction()");
+                    : "The previous transaction is still open: commit or abort it before beginTransaction()");
         }
         stage = Stage.OPEN;
     }
@@ -170,8 +172,8 @@ final class TransactionMachine {
     private void checkUsable(String what) {
         if (stage == Stage.FATAL || stage == Stage.ABORTABLE) throw earlierFailure();
         if (unheard != null) {
-            throw new IllegalStateException(what + " cannot come while the result of " + unheard.kind
-                    + " is not known: if that has timed out, call it again");
+            throw new IllegalStateException(what + " cannot be called while the result of " + unheard.kind
+                    + " is unknown: if that call timed out, repeat it");
         }
     }
 

@@ -270,10 +270,12 @@ final class LeaderSession<R> {
     }
 
     private static Refused lost(Handout.Verdicts<?> of, short error) {
-        return refusal(of, error, "the session with the broker that delivered these records is lost; they come again");
+        return refusal(of, error, "the share session with the broker that delivered these records was lost; they will"
+                + " be delivered again");
     }
 
     private static Refused unanswered(Handout.Verdicts<?> of) {
-        return refusal(of, Errors.UNKNOWN_SERVER_ERROR, "the broker's answer says nothing of these acknowledgements");
+        return refusal(of, Errors.UNKNOWN_SERVER_ERROR,
+                "the broker's response does not mention these acknowledgements");
     }
 }

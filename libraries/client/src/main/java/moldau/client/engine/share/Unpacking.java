@@ -116,6 +116,6 @@ final class Unpacking<R> {
 
     private Refused damaged(String why) {
         return new Refused(Errors.CORRUPT_MESSAGE, partition.topicPartition().toString(),
-                "the batch at or behind offset " + next + " is damaged: " + why);
+                "the batch at or after offset " + next + " is corrupt: " + why);
     }
 }

@@ -96,7 +96,7 @@ final class FetchedBatchesTest {
         Refused refused = assertThrows(Refused.class, () -> chunk.next(records));
 
         assertEquals(Errors.CORRUPT_MESSAGE, refused.code());
-        assertEquals("t-0: batch at offset 0 is damaged: its checksum is wrong", refused.getMessage());
+        assertEquals("t-0: batch at offset 0 is corrupt: its checksum is wrong", refused.getMessage());
     }
 
     @Test

@@ -75,7 +75,7 @@ final class SuppliedTaskProducer implements TaskProducer {
     public void abort() {
         if (isInitialized) {
             // One that is fenced cannot abort, so it is replaced. The new one ends what the old one began.
-            LOG.debug("The producer is replaced, to give its transaction up");
+            LOG.debug("The producer is being replaced to abort its transaction");
             producer.close(Duration.ZERO);
             isInitialized = false;
             isInTransaction = false;

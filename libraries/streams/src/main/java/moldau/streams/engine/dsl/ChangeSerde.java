@@ -46,8 +46,8 @@ final class ChangeSerde<V> implements Serde<Change<V>>, TakesDefaults {
         byte[] newValue = bytes(topic, headers, change.newValue());
         byte[] oldValue = bytes(topic, headers, change.oldValue());
         if (newValue == null && oldValue == null) {
-            throw new SerializationException("An update of a grouped table has neither an old nor a"
-                    + " new value: the serializer of its values must not make null of a value");
+            throw new SerializationException("An update of a grouped table has neither an old nor a new value: the"
+                    + " value serializer must not return null for a non-null value");
         }
         if (newValue == null) {
             return ByteBuffer.allocate(oldValue.length + 1).put(oldValue).put((byte) 0).array();

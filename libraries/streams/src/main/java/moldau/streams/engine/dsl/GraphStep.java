@@ -98,8 +98,8 @@ final class GraphStep {
         }
         if (parents.isEmpty()) {
             throw new TopologyException(
-                    "Results are to wait until their window closes, but those of " + name
-                    + " have none. Aggregate by windows first, or suppress untilTimeLimit.");
+                    "Results are suppressed until their window closes, but the results of " + name
+                            + " have no window. Use a windowed aggregation first, or suppress untilTimeLimit.");
         }
         return parents.stream().mapToLong(GraphStep::closesAfter).max().orElseThrow();
     }

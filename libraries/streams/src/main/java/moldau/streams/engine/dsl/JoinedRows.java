@@ -103,7 +103,7 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
 
         @Override
         public ValueAndTimestamp<VR> get(K key, long timestamp) {
-            throw new UnsupportedOperationException("The result of a join keeps no versions");
+            throw new UnsupportedOperationException("The result of a join is not versioned");
         }
 
         @Override

@@ -75,8 +75,8 @@ public final class Program {
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
         Source<K, V> source = new Source<>(graph, topic, consumed, materialized, true);
         if (source.rows.isVersioned() && !graph.settings().hasFormerNames()) {
-            throw new TopologyException("The global table of " + topic + " cannot keep versions: it has no time in"
-                    + " common with the streams that are joined with it. Give it another store, or use table().");
+            throw new TopologyException("The global table of " + topic + " cannot be versioned, because its time is"
+                    + " not synchronized with the streams that join it. Give it another store, or use table().");
         }
         source.rows.store().withLoggingDisabled();
         source.rows.lookups();

@@ -123,6 +123,6 @@ interface RowStore<K, V> {
 
     private static UnsupportedOperationException notVersioned(StateStore store) {
         return new UnsupportedOperationException(
-                "The store " + store.name() + " keeps no versions");
+                "The store " + store.name() + " is not versioned");
     }
 }

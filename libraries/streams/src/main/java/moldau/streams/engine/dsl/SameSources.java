@@ -23,9 +23,9 @@ final class SameSources {
                     first.checkMergeable(source);
                     same = other;
                 } else if (!Collections.disjoint(first.topics(), source.topics())) {
-                    throw new TopologyException("Streams read either the same topics or different ones, but "
-                            + first.topics() + " and " + source.topics() + " have some in common. Read each topic"
-                            + " as a stream of its own, and merge those.");
+                    throw new TopologyException("Two streams must read either the same topics or entirely different"
+                            + " ones, but " + first.topics() + " and " + source.topics()
+                            + " overlap. Read each topic as its own stream, and merge the streams.");
                 }
             }
             if (same == null) {

@@ -82,7 +82,7 @@ final class SessionFoldedRows<K, V, A>
                 @Override
                 public ValueAndTimestamp<A> get(Windowed<K> session, long timestamp) {
                     throw new UnsupportedOperationException(
-                            "The store " + storeName + " keeps no versions");
+                            "The store " + storeName + " is not versioned");
                 }
 
                 @Override

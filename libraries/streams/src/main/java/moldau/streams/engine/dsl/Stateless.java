@@ -35,7 +35,7 @@ final class Stateless {
             KeyValue<? extends KOut, ? extends VOut> made =
                     mapper.apply(record.key(), record.value());
             Objects.requireNonNull(made,
-                    "The function of map() gave null. To drop records, filter them or use flatMap().");
+                    "The function of map() returned null. To drop records, filter them or use flatMap().");
             next.forward(record.withKey(made.key).withValue(made.value));
         });
     }
@@ -46,7 +46,7 @@ final class Stateless {
     ) {
         return Each.of((record, next) -> {
             var all = Objects.requireNonNull(mapper.apply(record.key(), record.value()),
-                    "The function of flatMap() gave null. For no records, give an empty list.");
+                    "The function of flatMap() returned null. To emit no records, return an empty list.");
             for (KeyValue<? extends KOut, ? extends VOut> each : all) {
                 next.forward(record.withKey(each.key).withValue(each.value));
             }

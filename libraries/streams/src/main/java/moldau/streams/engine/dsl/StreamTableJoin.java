@@ -65,16 +65,16 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
 
     private void needVersions(Rows<?, ?> table) {
         if (!table.isVersioned()) {
-            throw new IllegalArgumentException("Records wait for the table of " + name + ", which must then know how"
-                    + " it was at their time. Give it a versioned store, or leave the grace period out.");
+            throw new IllegalArgumentException("A join with a grace period needs a versioned store for the table of "
+                    + name + ". Give the table a versioned store, or remove the grace period.");
         }
     }
 
     private void needHistory(StoreBuilder<?> store) {
         if (store instanceof ChosenStore chosen && chosen.isVersioned() && chosen.historyMs() < waiting.graceMs) {
-            throw new IllegalArgumentException("Records wait " + waiting.graceMs + " ms for the table of " + name
-                    + ", but store " + store.name() + " keeps versions for " + chosen.historyMs()
-                    + " ms only. Lengthen its history, or shorten the grace period.");
+            throw new IllegalArgumentException("The join's grace period is " + waiting.graceMs + " ms for the table"
+                    + " of " + name + ", but store " + store.name() + " keeps versions for only " + chosen.historyMs()
+                    + " ms. Increase its history retention, or shorten the grace period.");
         }
     }
 

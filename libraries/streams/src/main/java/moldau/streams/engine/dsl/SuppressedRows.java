@@ -85,8 +85,8 @@ final class SuppressedRows<K, V>
 
     private static void refuseVersions(Rows<?, ?> above) {
         if (above.isVersioned()) {
-            throw new TopologyException("Updates of a table with versions cannot be held back: each is part of its"
-                    + " history. Give the table a store without versions before suppress().");
+            throw new TopologyException("A versioned table cannot be suppressed, because each update is part of its"
+                    + " history. Give the table an unversioned store before suppress().");
         }
     }
 
@@ -146,7 +146,7 @@ final class SuppressedRows<K, V>
 
         @Override
         public ValueAndTimestamp<V> get(K key, long timestamp) {
-            throw new UnsupportedOperationException("A suppressed table keeps no versions");
+            throw new UnsupportedOperationException("A suppressed table is not versioned");
         }
 
         @Override
@@ -188,10 +188,9 @@ final class SuppressedRows<K, V>
             buffer.takeWhile(() -> buffer.oldestTime() <= streamTime - waitingMs, this::emit);
             if (isOverLimits()) {
                 if (limits.isStrict) {
-                    throw new StreamsException("The buffer " + storeName + " is full:"
-                            + " it has " + buffer.count() + " of " + limits.recordsMax
-                            + " records and " + buffer.size() + " of " + limits.bytesMax
-                            + " bytes. Give it more, or let it emit early.");
+                    throw new StreamsException("The suppression buffer " + storeName + " is full: it has "
+                            + buffer.count() + " of " + limits.recordsMax + " records and " + buffer.size() + " of "
+                            + limits.bytesMax + " bytes. Raise its limits, or use emitEarlyWhenFull().");
                 }
                 buffer.takeWhile(this::isOverLimits, this::emit);
             }
@@ -204,8 +203,8 @@ final class SuppressedRows<K, V>
                 buffer.takeWhile(buffer::isOverBound, this::emit);
             } else if (!hasWarned) {
                 hasWarned = true;
-                LOG.warn("Buffers of suppress take more than {} leaves them, so stores have no caches. {} holds {}"
-                        + " records and must not emit early. Raise the bound, or give it emitEarlyWhenFull().",
+                LOG.warn("Suppression buffers use more memory than {} leaves for them, so stores have no caches. {}"
+                        + " holds {} records and must not emit early. Raise the limit, or use emitEarlyWhenFull().",
                         StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), storeName, buffer.count());
             }
         }

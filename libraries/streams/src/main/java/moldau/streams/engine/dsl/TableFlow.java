@@ -194,8 +194,8 @@ record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V
     public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
         needed(suppressed, "suppressed");
         if (!(suppressed instanceof Suppression<? super K> asked)) {
-            throw new IllegalArgumentException(suppressed.getClass().getName() + " cannot be obeyed. Use what"
-                    + " Suppressed.untilWindowCloses or untilTimeLimit gives.");
+            throw new IllegalArgumentException(suppressed.getClass().getName()
+                    + " is not supported. Use Suppressed.untilWindowCloses or untilTimeLimit.");
         }
         String name = asked.name() != null
                 ? asked.name() : at.names().processor("KTABLE-SUPPRESS-");

@@ -24,7 +24,7 @@ record WindowLookup<K, A>(String storeName) implements RowLookup.Source<Windowed
             @Override
             public ValueAndTimestamp<A> get(Windowed<K> key, long timestamp) {
                 throw new UnsupportedOperationException(
-                        "The store " + storeName + " keeps no versions");
+                        "The store " + storeName + " is not versioned");
             }
 
             @Override

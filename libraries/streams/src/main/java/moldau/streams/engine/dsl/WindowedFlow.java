@@ -34,7 +34,8 @@ final class WindowedFlow<K, V> implements TimeWindowedKStream<K, V> {
         if (windows.sizeMs() == Long.MAX_VALUE
                 && emitStrategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE) {
             throw new IllegalArgumentException(
-                    "An unlimited window never closes, so that no result would come. Emit on updates.");
+                    "An unlimited window never closes, so it would never emit a result. Use"
+                            + " EmitStrategy.onWindowUpdate().");
         }
         this.emitStrategy = emitStrategy;
         return this;

@@ -108,8 +108,8 @@ public final class AssignmentRound {
         program.assignor().onAssignmentComputed(
                 new GroupAssignment(assignments), new GroupSubscription(subscriptions), placement.error());
         if (isValid) return shares;
-        throw new TaskAssignmentException(program.assignor().getClass().getName() + ", named in task.assignor.class,"
-                + " has made an assignment that cannot be followed: " + placement.error());
+        throw new TaskAssignmentException(program.assignor().getClass().getName()
+                + ", named in task.assignor.class, returned an invalid assignment: " + placement.error());
     }
 
     /// @param followUps when instances are to ask for the next rebalance; one thread of each is told

@@ -62,7 +62,7 @@ record InstanceState(ProcessId processId, Instance instance, Map<TaskId, Assigna
 
     @Override
     public Map<TaskId, Long> statefulTasksToLagSums() {
-        if (!hasLags) throw new UnsupportedOperationException("Lags come with kafkaStreamsStates(true)");
+        if (!hasLags) throw new UnsupportedOperationException("Lags are available only with kafkaStreamsStates(true)");
         Map<TaskId, Long> lags = new TreeMap<>();
         for (AssignableTask each : tasks.values()) {
             if (!each.isStateful()) continue;

@@ -79,7 +79,7 @@ final class ProgramPlacement implements ApplicationState {
     public Map<ProcessId, KafkaStreamsState> kafkaStreamsStates(boolean computeTaskLags) {
         boolean isUnknown = tasks.values().stream().anyMatch(each -> each.endOffsetSum() == AssignableTask.UNKNOWN);
         if (computeTaskLags && isUnknown) {
-            throw new TaskAssignmentException("The cluster does not say how long the changelogs are");
+            throw new TaskAssignmentException("The end offsets of the changelogs could not be fetched");
         }
         Map<ProcessId, KafkaStreamsState> states = new TreeMap<>();
         instances.forEach((id, each) -> states.put(id, new InstanceState(id, each, tasks, computeTaskLags)));

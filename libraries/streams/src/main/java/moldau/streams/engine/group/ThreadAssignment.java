@@ -121,13 +121,15 @@ public record ThreadAssignment(int version, int latestVersion, List<TaskId> acti
 
     /// @throws Malformed if it is none that this library understands
     public static ThreadAssignment read(byte[] bytes) {
-        if (bytes == null) throw new Malformed("an assignment without data: no Streams thread leads");
+        if (bytes == null) {
+            throw new Malformed("an assignment without data: the group's leader is not a Streams thread");
+        }
         WireReader in = new WireReader(ByteBuffer.wrap(bytes));
         int version = in.int32();
         int latestVersion = in.int32();
         if (version != ThreadSubscription.VERSION) {
-            throw new Malformed("the leader answers in version " + version + " of the assignment, and"
-                    + " this library knows " + ThreadSubscription.VERSION);
+            throw new Malformed("the leader uses version " + version
+                    + " of the assignment protocol, but this library supports " + ThreadSubscription.VERSION);
         }
         List<TaskId> active = new ArrayList<>();
         for (int left = in.count(false, 12); left > 0; left--) active.add(task(in));

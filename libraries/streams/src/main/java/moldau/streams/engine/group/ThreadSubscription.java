@@ -60,7 +60,7 @@ public record ThreadSubscription(int version, int latestVersion, UUID processId,
 
     /// @throws Malformed if it is none, or one of a thread older than this library can lead
     public static ThreadSubscription read(byte[] bytes) {
-        if (bytes == null) throw new Malformed("a member without data: it is no Streams thread");
+        if (bytes == null) throw new Malformed("a member without subscription data: it is not a Streams thread");
         WireReader in = new WireReader(ByteBuffer.wrap(bytes));
         int version = in.int32();
         int latestVersion = in.int32();
@@ -68,9 +68,9 @@ public record ThreadSubscription(int version, int latestVersion, UUID processId,
             return new ThreadSubscription(version, latestVersion, NOBODY, "", Map.of(), (byte) 0, 0, Map.of());
         }
         if (version < VERSION) {
-            throw new Malformed("a thread speaks version " + version + " of the assignment, and"
-                    + " this library " + VERSION + ": upgrade Kafka Streams to 3.2 or later first,"
-                    + " and take upgrade.from out of its settings");
+            throw new Malformed("a thread uses version " + version + " of the assignment protocol, and this library "
+                    + VERSION + ": upgrade Kafka Streams to 3.2 or later first, and remove upgrade.from from its"
+                    + " settings");
         }
         UUID processId = new UUID(in.int64(), in.int64());
         String endpoint = text(in);

@@ -32,12 +32,13 @@ final class PeerInstances implements AutoCloseable {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             return new Answer(response.statusCode(), response.body());
         } catch (IOException silent) {
-            throw new QueryRefusal(503, "instance " + host.host() + ":" + host.port() + " has it and does not answer: "
-                    + (silent.getMessage() == null ? silent.getClass().getSimpleName() : silent.getMessage())
-                    + ". Ask again when its tasks have moved, or with ?stale=true for a copy.");
+            throw new QueryRefusal(503, "instance " + host.host() + ":" + host.port() + " hosts the store but does not"
+                    + " answer: " + (silent.getMessage() == null ? silent.getClass().getSimpleName()
+                    : silent.getMessage())
+                    + ". Try again when its tasks have moved, or add ?stale=true to read a standby replica.");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new QueryRefusal(503, "this instance is ending");
+            throw new QueryRefusal(503, "this instance is shutting down");
         }
     }
 

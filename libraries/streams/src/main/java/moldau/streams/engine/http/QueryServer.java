@@ -103,7 +103,7 @@ public final class QueryServer implements AutoCloseable {
         try {
             server.stop();
         } catch (Exception failure) {
-            LOG.warn("Queries over HTTP did not end in good order: {}", failure.getMessage());
+            LOG.warn("The HTTP server for interactive queries did not shut down cleanly: {}", failure.getMessage());
         }
     }
 
@@ -141,7 +141,7 @@ public final class QueryServer implements AutoCloseable {
 
     private static void send(Response response, int status, byte[] json, Callback callback) {
         if (response.isCommitted()) {
-            callback.failed(new IOException("the answer broke off"));
+            callback.failed(new IOException("the response was interrupted"));
             return;
         }
         response.setStatus(status);
@@ -153,14 +153,14 @@ public final class QueryServer implements AutoCloseable {
         String host = request.getHeaders().get("Host");
         if (!names.contains(withoutPort(host))) {
             // A page of another site could read the stores through a name of its own that leads here.
-            throw new QueryRefusal(403, "these stores are not shown as " + host
-                    + ": set application.server to the name by which they are asked");
+            throw new QueryRefusal(403, "these stores are not served under the host name " + host
+                    + ": set application.server to the name that clients use");
         }
-        if (!request.getMethod().equals("GET")) throw new QueryRefusal(405, "stores are only read: GET");
+        if (!request.getMethod().equals("GET")) throw new QueryRefusal(405, "stores are read-only: use GET");
         if (pages == null) throw new QueryRefusal(503, "the instance is starting");
         String[] path = decoded(Request.getPathInContext(request));
         if (path.length < 2 || path.length > 4 || !path[1].equals("stores")) {
-            throw new QueryRefusal(404, "there is /stores, /stores/NAME and /stores/NAME/KEY");
+            throw new QueryRefusal(404, "the paths are /stores, /stores/NAME and /stores/NAME/KEY");
         }
         String key = path.length == 4 ? path[3] : null;
         StoreRequest asked = StoreRequest.of(query(request));

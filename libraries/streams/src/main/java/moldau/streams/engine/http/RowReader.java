@@ -21,8 +21,8 @@ final class RowReader {
         this.partitions = partitions;
         this.meaning = Meaning.of(partitions.getFirst());
         if (meaning == null) {
-            throw new QueryRefusal(501, "store " + partitions.getFirst().name() + " is the program's own kind;"
-                    + " only stores of the library are shown");
+            throw new QueryRefusal(501, "store " + partitions.getFirst().name()
+                    + " is a custom store; only the library's stores can be queried over HTTP");
         }
     }
 
@@ -39,7 +39,7 @@ final class RowReader {
         try {
             return meaning.key(text);
         } catch (RuntimeException unreadable) {
-            throw new QueryRefusal(400, "'" + text + "' is no key of the store: " + unreadable.getMessage());
+            throw new QueryRefusal(400, "'" + text + "' is not a valid key for the store: " + unreadable.getMessage());
         }
     }
 

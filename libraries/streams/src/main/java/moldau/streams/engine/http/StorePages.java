@@ -96,7 +96,7 @@ final class StorePages {
     }
 
     static QueryRefusal nowhere(String store) {
-        return new QueryRefusal(503, "store " + store + " is on no instance that can be asked now: its tasks are being"
-                + " shared out, or the others have no application.server");
+        return new QueryRefusal(503, "store " + store + " is not available on any instance now: the group is"
+                + " rebalancing, or the other instances have no application.server");
     }
 }

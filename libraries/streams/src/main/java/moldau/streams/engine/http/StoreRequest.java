@@ -30,6 +30,6 @@ record StoreRequest(String from, String to, long since, long until, int limit, b
         } catch (NumberFormatException _) {
             // Said below.
         }
-        throw new QueryRefusal(400, name + " is a whole number from 0 to " + most + ", not " + text);
+        throw new QueryRefusal(400, name + " must be a whole number from 0 to " + most + ", not " + text);
     }
 }

@@ -111,7 +111,7 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
                 entity));
         if (tags != null) all.addAll(List.of(tags));
         if (all.size() % 2 != 0) {
-            throw new IllegalArgumentException("Tags are names and values in turns, but " + all.getLast()
+            throw new IllegalArgumentException("Tags must be pairs of a name and a value, but " + all.getLast()
                     + " has no value");
         }
         return group("stream-" + scope + "-metrics", all.toArray(String[]::new));

@@ -65,14 +65,14 @@ public final class RecentValues {
     RecentValues showIn(MetricGroup group, String name, String what) {
         group.gauge(name + "-avg", "The mean of " + what + ".",
                 () -> recent().mapToDouble(each -> each.sum).sum() / recent().mapToLong(each -> each.count).sum());
-        group.gauge(name + "-max", "The greatest of " + what + ".",
+        group.gauge(name + "-max", "The maximum of " + what + ".",
                 () -> recent().mapToDouble(each -> each.greatest).max().orElse(Double.NaN));
         return this;
     }
 
     /// As above, and `NAME-min`.
     RecentValues showAllIn(MetricGroup group, String name, String what) {
-        group.gauge(name + "-min", "The least of " + what + ".",
+        group.gauge(name + "-min", "The minimum of " + what + ".",
                 () -> recent().mapToDouble(each -> each.least).min().orElse(Double.NaN));
         return showIn(group, name, what);
     }

@@ -90,9 +90,9 @@ public final class TaskMeters implements AutoCloseable {
         long activatedNanos = System.nanoTime();
         turnNanos = 0;
         MetricGroup group = whileRunning(OF_TASK)
-                .average("active-process-ratio", "The part of the time that its thread spent on this task.",
+                .average("active-process-ratio", "The fraction of its thread's time that was spent on this task.",
                         () -> turnNanos, () -> System.nanoTime() - activatedNanos)
-                .gauge("active-buffer-count", "Records that wait for their turn.", buffered::getAsInt)
+                .gauge("active-buffer-count", "Records that are buffered for processing.", buffered::getAsInt)
                 .meter("enforced-processing", "Records processed while another input had none.", () -> enforced)
                 .meter("punctuate", "Punctuations.", punctuateNanos::count);
         latenessMs.showIn(group, "record-lateness", "milliseconds by which a record was behind stream time");

@@ -37,34 +37,34 @@ public final class ThreadMeters implements AutoCloseable {
         processMs = new RecentValues(metrics).showIn(group, "process-latency", "milliseconds that a record took");
         processedRecords = new RecentValues(metrics).showIn(group, "process-records", "records in a task's turn");
         group.meter("process", "Records processed.", processedRecords::sum)
-                .average("process-ratio", "The part of its time spent on records.",
+                .average("process-ratio", "The fraction of time spent processing records.",
                         () -> processNanos / NANOS_A_MS, ageMs)
                 .meter("task-created", "Tasks opened.", () -> tasksCreated)
                 .meter("task-closed", "Tasks closed.", () -> tasksClosed)
                 .gauge("blocked-time-ns-total", "Nanoseconds spent in polls and commits.",
                         () -> (pollMs.sum() + commitMs.sum()) * NANOS_A_MS + restoreWaitNanos)
                 .value("thread-start-time", "When the thread was started.", () -> startedAtMs)
-                .value("state", "What the thread is about.", () -> state.get().name())
-                .value("thread-state", "The same as a number.", () -> state.get().ordinal());
+                .value("state", "The state of the thread.", () -> state.get().name())
+                .value("thread-state", "The state of the thread, as a number.", () -> state.get().ordinal());
     }
 
     private RecentValues timed(InstanceMetrics metrics, String name, String what, DoubleSupplier ageMs) {
         RecentValues ms = new RecentValues(metrics)
                 .showIn(group, name + "-latency", "milliseconds that " + what + " took");
         group.meter(name, "How often there was " + what + ".", ms::count)
-                .average(name + "-ratio", "The part of its time spent on " + what + ".", ms::sum, ageMs);
+                .average(name + "-ratio", "The fraction of time spent on " + what + ".", ms::sum, ageMs);
         return ms;
     }
 
     /// Shows how many tasks read changelogs. Kafka Streams has a thread for that, by whose name dashboards go.
     public void showFilling(LongSupplier restoring, LongSupplier standby, BooleanSupplier isPaused) {
-        filling.gauge("active-restoring-tasks", "Tasks that wait for their stores to be filled.",
+        filling.gauge("active-restoring-tasks", "Active tasks that are restoring their stores.",
                         () -> isPaused.getAsBoolean() ? 0 : restoring.getAsLong())
-                .gauge("standby-updating-tasks", "Tasks on standby that follow their changelogs.",
+                .gauge("standby-updating-tasks", "Standby tasks that are updating their stores.",
                         () -> isPaused.getAsBoolean() ? 0 : standby.getAsLong())
-                .gauge("active-paused-tasks", "Tasks whose stores are not filled further until resume().",
+                .gauge("active-paused-tasks", "Active tasks whose restoration is paused.",
                         () -> isPaused.getAsBoolean() ? restoring.getAsLong() : 0)
-                .gauge("standby-paused-tasks", "Tasks on standby that wait for resume().",
+                .gauge("standby-paused-tasks", "Standby tasks that are paused.",
                         () -> isPaused.getAsBoolean() ? standby.getAsLong() : 0);
     }
 

@@ -267,7 +267,7 @@ final class Application implements AutoCloseable {
                     .filter(each -> each.value() != null).mapToInt(each -> Integer.parseInt(each.value()))
                     .reduce(own, Math::max);
         } catch (Refused refused) {
-            LOG.warn("The settings of group {} cannot be read, so num.standby.replicas counts: {}", id,
+            LOG.warn("The settings of group {} cannot be read, so num.standby.replicas applies: {}", id,
                     refused.getMessage());
             return own;
         }

@@ -110,7 +110,7 @@ public final class Engine {
         String id = settings.get(StreamsSettings.APPLICATION_ID);
         TopologyPlan plan = topology.blueprint().plan(config, List.of());
         if (plan.subTopologies().isEmpty() && plan.globalTables().isEmpty()) {
-            throw new TopologyException("It reads nothing. Add a stream, a table or a global store.");
+            throw new TopologyException("The topology has no input. Add a stream, a table or a global store.");
         }
         if (settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams")
                 && settings.get(StreamsSettings.NUM_STANDBY_REPLICAS) > 0) {
@@ -173,7 +173,7 @@ public final class Engine {
 
     private void mustBeNew() {
         if (lifecycle.state() != State.CREATED) {
-            throw new IllegalStateException("Handlers and listeners are set before start(); the state is "
+            throw new IllegalStateException("Handlers and listeners must be set before start(); the state is "
                     + lifecycle.state());
         }
     }
@@ -200,8 +200,8 @@ public final class Engine {
 
     private synchronized void open() {
         if (lifecycle.state() != State.CREATED || application != null) {
-            throw new IllegalStateException("An instance starts once; this one is " + lifecycle.state()
-                    + ". Make a new KafkaStreams to start again.");
+            throw new IllegalStateException("An instance can be started only once; this one is " + lifecycle.state()
+                    + ". Create a new KafkaStreams to start again.");
         }
         FirstHeap.giveBack();
         directory.open();
@@ -252,9 +252,9 @@ public final class Engine {
         try {
             StreamThreadExceptionResponse response = handler.handle(why);
             if (response != null) return response;
-            LOG.error("The uncaught exception handler answered null: the client ends");
+            LOG.error("The uncaught exception handler returned null, so the client shuts down");
         } catch (Throwable broken) {
-            LOG.error("The uncaught exception handler failed itself: the client ends", broken);
+            LOG.error("The uncaught exception handler threw an exception, so the client shuts down", broken);
         }
         return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
     }
@@ -294,7 +294,7 @@ public final class Engine {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException failure) {
-            LOG.warn("State that is not used any more could not be looked for", failure);
+            LOG.warn("The cleanup of unused state directories failed", failure);
         }
     }
 
@@ -394,7 +394,7 @@ public final class Engine {
             cleanup.run(metrics::close);
             cleanup.rethrow();
         } catch (Throwable failure) {
-            LOG.error("{} could not let go of everything", clientId, failure);
+            LOG.error("{} could not release all its resources", clientId, failure);
         }
         if (!lifecycle.go(State.NOT_RUNNING)) lifecycle.go(State.ERROR);
     }
@@ -470,8 +470,8 @@ public final class Engine {
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }
-        throw new TimeoutException(chosen.name() + " has not ended within " + timeout.toMillis()
-                + " ms. It goes on ending; metadataForLocalThreads() shows it until it has.");
+        throw new TimeoutException(chosen.name() + " did not stop within " + timeout.toMillis()
+                + " ms. It is still shutting down, and metadataForLocalThreads() shows it until it has stopped.");
     }
 
     public boolean isPaused() {
@@ -490,7 +490,7 @@ public final class Engine {
             throw new StreamsNotStartedException("The instance has not been started. Call start() first.");
         }
         if (!lifecycle.isAlive() && !stillHasTasks()) {
-            throw new IllegalStateException("The instance is " + state + " and answers no more");
+            throw new IllegalStateException("The instance is " + state + " and no longer answers queries");
         }
         return queries;
     }
@@ -538,7 +538,8 @@ public final class Engine {
         InstanceQueries.mustBeKnown(queries == null ? topology.blueprint().plan(config, List.of())
                 : application.lastPlan(), request.getStoreName());
         if (lifecycle.state().hasStartedOrFinishedShuttingDown() && !stillHasTasks()) {
-            throw new StreamsStoppedException("The instance is " + lifecycle.state() + " and answers no more");
+            throw new StreamsStoppedException("The instance is " + lifecycle.state()
+                    + " and no longer answers queries");
         }
         return queries().query(request);
     }
@@ -559,7 +560,7 @@ public final class Engine {
     /// Deletes the application's state on this machine.
     public synchronized void cleanUp() {
         if (!lifecycle.isOver() && lifecycle.state() != State.CREATED) {
-            throw new IllegalStateException("State is cleaned up before start() or after close(); this"
+            throw new IllegalStateException("cleanUp() can be called only before start() or after close(); this"
                     + " instance is " + lifecycle.state());
         }
         List<String> staying = directory.formerMembers();

@@ -41,7 +41,8 @@ final class FormerMembers {
         try {
             admin.groups().remove(group, former);
         } catch (Refused | Unreachable failure) {
-            LOG.warn("The group {} may wait for threads that ended before: {}", group, failure.getMessage());
+            LOG.warn("The group {} may wait for the sessions of earlier threads to expire: {}", group,
+                    failure.getMessage());
         }
     }
 }

@@ -80,7 +80,7 @@ final class GlobalStores implements Runnable {
             filled.get();
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof StreamsException own) throw own;
-            throw new StreamsException("The global stores could not be filled: " + failure.getCause().getMessage(),
+            throw new StreamsException("The global stores could not be restored: " + failure.getCause().getMessage(),
                     failure.getCause());
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
@@ -257,8 +257,9 @@ final class GlobalStores implements Runnable {
         for (PolledRecords each : came) {
             if (each.records().getFirst().offset() <= applied.getOrDefault(each.partition(), -1L)) {
                 // Tasks are reading them, so they cannot be emptied now.
-                LOG.warn("{} has lost records that the global store {} has. The global stores are made anew when the"
-                        + " instance is closed and started again", each.partition(), inputs.get(each.partition()));
+                LOG.warn("{} has lost records that the global store {} contains. The global stores will be rebuilt"
+                        + " when the instance is closed and started again", each.partition(),
+                        inputs.get(each.partition()));
                 areAheadOfLogs = true;
             }
             task.add(each.partition(), each.records());

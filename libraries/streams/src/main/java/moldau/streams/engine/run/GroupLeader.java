@@ -53,7 +53,7 @@ final class GroupLeader {
             round = new AssignmentRound(members);
         } catch (Malformed strange) {
             throw new KafkaException("The group " + application.id()
-                    + " has members that are no instances of this application: "
+                    + " has members that are not instances of this application: "
                     + strange.getMessage(), strange);
         }
         failure = null;
@@ -131,7 +131,7 @@ final class GroupLeader {
                     : committed.containsKey(changelog) ? committed.get(changelog).offset() : 0);
             return ends;
         } catch (Refused | Unreachable failure) {
-            LOG.warn("Nobody says how long the changelogs are, so tasks stay where they are: {}",
+            LOG.warn("The end offsets of the changelogs could not be fetched, so tasks stay where they are: {}",
                     failure.getMessage());
             return Map.of();
         }

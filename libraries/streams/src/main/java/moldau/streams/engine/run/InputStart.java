@@ -64,8 +64,8 @@ final class InputStart {
             case "by_duration" -> consumer.seekToTime(input, Math.max(0,
                     application.hooks().wallMs().getAsLong() - policy.duration().orElseThrow().toMillis()));
             default -> throw new StreamsException("The application has no committed offset in " + input
-                    + ", and is told not to choose one. Set auto.offset.reset or the source's own policy to earliest"
-                    + " or latest, or commit an offset with moldau group reset.",
+                    + ", and its reset policy is none. Set auto.offset.reset or the source's own policy to earliest or"
+                    + " latest, or commit an offset with moldau group reset.",
                     new NoOffsetForPartitionException(input));
         }
         // The end is looked up now, so that what is written while the stores are filled is not skipped.

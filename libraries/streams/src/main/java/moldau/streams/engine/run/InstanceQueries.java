@@ -156,7 +156,7 @@ final class InstanceQueries {
             // Without this partition, its keys would seem to have no values.
             if (isRestoring(each, name) && !asked.staleStoresEnabled()) {
                 throw new StreamsRebalancingException("Partition " + each.id().partition() + " of store " + name
-                        + " is being restored. Ask again, or take what is there with enableStaleStores().");
+                        + " is being restored. Try again, or read stale data with enableStaleStores().");
             }
             StateStore store = each.stores().get(name);
             if (store == null || !each.isRunning() && !asked.staleStoresEnabled()) continue;
@@ -164,11 +164,11 @@ final class InstanceQueries {
         }
         if (!found.isEmpty()) return found;
         if (asked.partition() != null) {
-            throw new InvalidStateStorePartitionException("Partition " + asked.partition() + " of store "
-                    + name + " is not here. queryMetadataForKey says which instance has a key.");
+            throw new InvalidStateStorePartitionException("Partition " + asked.partition() + " of store " + name
+                    + " is not on this instance. Use queryMetadataForKey to find the instance that has a key.");
         }
-        throw new StateStoreMigratedException("Store " + name + " is not here: its tasks run on other"
-                + " instances, or are just being shared out. Ask again, or ask them.");
+        throw new StateStoreMigratedException("Store " + name + " is not on this instance: its tasks run on other"
+                + " instances, or the group is rebalancing. Try again, or query those instances.");
     }
 
     /// Whether the task is to run here with that store, and does not yet.
@@ -205,7 +205,7 @@ final class InstanceQueries {
             if (store == null || !request.isAllPartitions() && !missing.remove(partition)) continue;
             if (request.isRequireActive() && !each.isRunning()) {
                 result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_ACTIVE,
-                        "Partition " + partition + " of " + name + " is only kept up here"));
+                        "Partition " + partition + " of " + name + " is not active on this instance"));
             } else {
                 result.addResult(partition, ask(store, request, config));
             }

@@ -62,7 +62,7 @@ final class InternalTopicSetup {
         try {
             admin.createTopic(new Admin.NewTopic(
                     topic.name(), topic.partitions(), replication, settings), false);
-            LOG.info("Made topic {} with {} partitions and {}", topic.name(), topic.partitions(), settings);
+            LOG.info("Created topic {} with {} partitions and {}", topic.name(), topic.partitions(), settings);
         } catch (Refused refused) {
             if (refused.code() == Errors.TOPIC_ALREADY_EXISTS) {
                 var made = admin.topic(topic.name());
@@ -72,22 +72,21 @@ final class InternalTopicSetup {
                 return;
             }
             throw new StreamsException("The application needs topic " + topic.name()
-                    + ", and the cluster refuses to make it: " + refused.words()
+                    + ", but the cluster refused to create it: " + refused.words()
                     + (refused.code() == Errors.INVALID_REPLICATION_FACTOR
                             ? " Set replication.factor to at most the number of brokers."
-                            : " Make it by hand with " + topic.partitions() + " partitions and "
-                                    + settings + ", or let the application's user create topics."),
+                            : " Create it manually with " + topic.partitions() + " partitions and " + settings
+                                    + ", or allow the application's user to create topics."),
                     refused);
         } catch (Unreachable silent) {
-            throw new TimeoutException("Topic " + topic.name() + " could not be made in time", silent);
+            throw new TimeoutException("Topic " + topic.name() + " could not be created in time", silent);
         }
     }
 
     private static StreamsException differs(TaskLayout.Made topic, int count) {
-        return new StreamsException("Topic " + topic.name() + " has " + count
-                + " partitions, but the application needs " + topic.partitions()
-                + ": its topology or the partitions of a topic it reads have changed. Go back to what"
-                + " was before, or start afresh: stop all instances, run moldau stream reset with the"
+        return new StreamsException("Topic " + topic.name() + " has " + count + " partitions, but the application"
+                + " needs " + topic.partitions() + ": its topology or the partitions of an input topic have changed."
+                + " Undo the change, or reset the application: stop all instances, run moldau stream reset with the"
                 + " application.id, and call KafkaStreams.cleanUp() before start().");
     }
 }

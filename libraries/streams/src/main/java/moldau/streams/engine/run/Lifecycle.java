@@ -31,7 +31,7 @@ final class Lifecycle {
 
     synchronized void listener(KafkaStreams.StateListener listener) {
         if (state != CREATED) {
-            throw new IllegalStateException("Listeners are set before start(); the state is " + state);
+            throw new IllegalStateException("Listeners must be set before start(); the state is " + state);
         }
         this.listener = listener;
     }

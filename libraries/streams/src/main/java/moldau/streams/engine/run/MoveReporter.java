@@ -58,7 +58,7 @@ final class MoveReporter {
                 note(noted);
             } while (goesOn(noted));
         } catch (InterruptedException _) {
-            LOG.debug("Notes in {} are left to grow old", group);
+            LOG.debug("The progress reports in {} could not be deleted, and will expire", group);
         }
     }
 
@@ -86,13 +86,13 @@ final class MoveReporter {
         } catch (Refused failure) {
             if (failure.code() == Errors.GROUP_AUTHORIZATION_FAILED && !noted.isEmpty()) refused();
         } catch (Unreachable failure) {
-            LOG.debug("Moves could not be noted in {}: {}", group, failure.getMessage());
+            LOG.debug("The progress of state transfers could not be stored in {}: {}", group, failure.getMessage());
         }
     }
 
     private synchronized void refused() {
-        LOG.info("This instance may not use the group {}, so moldau stream describe cannot say how far state has"
-                + " moved. Allow it to read and delete groups that begin with the application.id.", group);
+        LOG.info("This instance is not authorized for the group {}, so moldau stream describe cannot show the progress"
+                + " of state transfers. Allow it to read and delete groups that begin with the application.id.", group);
         isOver = true;
     }
 

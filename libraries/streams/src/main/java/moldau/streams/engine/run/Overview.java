@@ -88,14 +88,14 @@ final class Overview {
             Supplier<KafkaStreams.State> state, IntSupplier aliveThreads, LongAdder failedThreads) {
         String description = topology.describe().toString();
         metrics.group("stream-metrics", "client-id", clientId)
-                .value("version", "The release of Kafka whose library this one stands for.", AppInfoParser::getVersion)
+                .value("version", "The Kafka release that this library is compatible with.", AppInfoParser::getVersion)
                 .value("commit-id", "What this library was built from.", AppInfoParser::getCommitId)
                 .value("application-id", "The setting application.id.", () -> applicationId)
                 .value("topology-description", "What Topology.describe() says.", () -> description)
-                .value("state", "What the instance is about.", () -> state.get().name())
-                .value("client-state", "The same as a number.", () -> state.get().ordinal())
+                .value("state", "The state of the instance.", () -> state.get().name())
+                .value("client-state", "The state of the thread, as a number.", () -> state.get().ordinal())
                 .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id)
-                .value("alive-stream-threads", "Threads that work, or are about to.", aliveThreads::getAsInt)
+                .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
                 .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);
     }
 }

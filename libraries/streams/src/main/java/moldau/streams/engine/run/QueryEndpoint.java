@@ -43,20 +43,20 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
         if (port < 0) return new QueryEndpoint(null, given);
         String host = settings.get(StreamsSettings.MOLDAU_QUERY_HOST);
         if (given.isEmpty() && ANY_ADDRESS.contains(host)) {
-            throw new ConfigException("moldau.query.host", host, "other instances need an address to ask this"
-                    + " one at: set application.server to host:port");
+            throw new ConfigException("moldau.query.host", host,
+                    "other instances need an address to query this one: set application.server to host:port");
         }
         try {
             QueryServer server = QueryServer.start(host, port);
             String bound = (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + server.port();
             return new QueryEndpoint(server, given.isEmpty() ? bound : given);
         } catch (IOException failure) {
-            throw new StreamsException("Stores cannot be shown over HTTP: " + failure.getMessage()
+            throw new StreamsException("Interactive queries over HTTP cannot start: " + failure.getMessage()
                     + ". Set moldau.query.port to a free port, or 0 for any.", failure);
         } catch (NoClassDefFoundError missing) {
-            throw new StreamsException("Showing stores over HTTP needs Jetty and Jackson: add"
-                    + " org.eclipse.jetty:jetty-server and tools.jackson.core:jackson-core to the program, or"
-                    + " leave moldau.query.port out.", missing);
+            throw new StreamsException("Interactive queries over HTTP need Jetty and Jackson: add"
+                    + " org.eclipse.jetty:jetty-server and tools.jackson.core:jackson-core to the program, or remove"
+                    + " moldau.query.port.", missing);
         }
     }
 

@@ -183,10 +183,10 @@ final class RecordSender implements AutoCloseable {
     /// own that has held the record back. To do the work again would lead to the same record, so the thread ends.
     private record Gap(TaskId task, String topic, KafkaException why) {
         StreamsException failure() {
-            return new StreamsException("Task " + task + " could not write to topic " + topic + ": "
-                    + why.getMessage() + ". The handler says to go on, but under exactly-once a transaction with a"
-                    + " refused record cannot be committed. Remove the cause, or filter such records out before"
-                    + " the sink.", why, task);
+            return new StreamsException("Task " + task + " could not write to topic " + topic + ": " + why.getMessage()
+                    + ". The exception handler chose to continue, but with exactly-once a transaction with a rejected"
+                    + " record cannot be committed. Remove the cause, or filter such records out before the sink.", why,
+                    task);
         }
     }
 
@@ -230,7 +230,7 @@ final class RecordSender implements AutoCloseable {
         synchronized (this) {
             if (isGivingUp) return;
             if (result == Result.RESUME) {
-                LOG.warn("Task {} lost a record for topic {}, as the handler allows: {}", task, topic,
+                LOG.warn("Task {} dropped a record for topic {}, as the exception handler chose: {}", task, topic,
                         why.getMessage());
                 dropped.add(task);
                 if (isTransactional && gap == null) gap = new Gap(task, topic, why);
@@ -265,7 +265,7 @@ final class RecordSender implements AutoCloseable {
             return handler.handleError(new FailureSite(origin, errand.sink(), errand.task(), null),
                     ProducerRecords.of(errand.event()), why);
         } catch (Throwable broken) {
-            LOG.error("The production exception handler failed itself", broken);
+            LOG.error("The production exception handler threw an exception", broken);
             return null;
         }
     }

@@ -56,7 +56,7 @@ final class RepartitionPurger {
         try {
             application.admin().deleteRecords(before);
         } catch (Refused | Unreachable failure) {
-            LOG.warn("Records that have been read could not be deleted; they are with the next ones: {}",
+            LOG.warn("Consumed records of repartition topics could not be deleted; the next purge will retry: {}",
                     failure.getMessage());
         } finally {
             isUnderWay.set(false);

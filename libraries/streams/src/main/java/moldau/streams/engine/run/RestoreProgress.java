@@ -45,8 +45,8 @@ final class RestoreProgress {
         long perSecond = Math.max(1, (count - countThen) * 1_000 / passedMs);
         countThen = count;
         LOG.info(String.format(Locale.ROOT,
-                "%s fills the stores of %d tasks: %d%%, %,d of %,d offsets are left, %,d records/s,"
-                        + " about %d s to go",
+                "%s is restoring the stores of %d tasks: %d%%, %,d of %,d offsets are left, %,d records/s, about %d s"
+                        + " to go",
                 thread, tasks.size(), (all - left) * 100 / all, left, all, perSecond, left / perSecond));
     }
 }

@@ -45,7 +45,7 @@ final class SnapshotArchiver implements Runnable {
                 for (TaskId each : running) if (!Thread.currentThread().isInterrupted()) addIfDue(each);
             }
         } catch (InterruptedException _) {
-            LOG.debug("No more snapshots go to {}: the instance ends", exchange.archive());
+            LOG.debug("No more snapshots are written to {}, because the instance is shutting down", exchange.archive());
         }
     }
 
@@ -60,11 +60,11 @@ final class SnapshotArchiver implements Runnable {
             }
             if (lastAtMs.get(task) > 0 && nowMs - lastAtMs.get(task) < intervalMs) return;
             if (archive.add(task, exchange.stores(task), exchange.folder(), nowMs)) {
-                LOG.debug("Task {} has put a snapshot into {}", task, archive);
+                LOG.debug("Task {} wrote a snapshot to {}", task, archive);
             }
         } catch (IOException | RuntimeException failure) {
             if (Thread.currentThread().isInterrupted()) return;
-            LOG.warn("Task {} could not put a snapshot into {}, and tries again in {} ms: {}", task, archive,
+            LOG.warn("Task {} could not write a snapshot to {}, and will try again in {} ms: {}", task, archive,
                     intervalMs, failure.toString());
         }
         lastAtMs.put(task, nowMs);

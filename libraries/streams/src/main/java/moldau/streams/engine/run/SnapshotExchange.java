@@ -106,11 +106,13 @@ final class SnapshotExchange implements SnapshotSource {
     private Path archivePath(String shared) {
         String key = StreamsSettings.MOLDAU_SNAPSHOT_DIR.key();
         if (!new File(shared).isDirectory()) {
-            throw new ConfigException(key, shared, "there is no such folder: make it, or mount the volume or bucket");
+            throw new ConfigException(key, shared,
+                    "the directory does not exist: create it, or mount the volume or bucket");
         }
         Path path = Path.of(shared, application.id()).toAbsolutePath().normalize();
         if (path.startsWith(application.directory().path().toAbsolutePath().normalize())) {
-            throw new ConfigException(key, shared, "it would be lost with the state directory: name another folder");
+            throw new ConfigException(key, shared,
+                    "it would be lost with the state directory: choose another directory");
         }
         return path;
     }
@@ -123,9 +125,9 @@ final class SnapshotExchange implements SnapshotSource {
         try {
             server = new SnapshotServer(bound, certificate, proof, bytesPerSecond);
         } catch (IOException failure) {
-            throw new StreamsException("Snapshots cannot be given at " + bound + ": " + failure.getMessage()
-                    + ". Set moldau.snapshot.port to a free port, or 0 for any, and moldau.snapshot.host to an"
-                    + " address of this machine.", failure);
+            throw new StreamsException("Snapshots cannot be served at " + bound + ": " + failure.getMessage()
+                    + ". Set moldau.snapshot.port to a free port, or 0 for any, and moldau.snapshot.host to an address"
+                    + " of this machine.", failure);
         }
         HostInfo named = HostInfo.buildFromEndpoint(settings.get(StreamsSettings.APPLICATION_SERVER));
         String told = !bound.getAddress().isAnyLocalAddress() ? host : named == null ? "" : named.host();
@@ -260,7 +262,8 @@ final class SnapshotExchange implements SnapshotSource {
         try {
             folder.sync(task, files);
         } catch (IOException failure) {
-            LOG.warn("The snapshot of task {} may not be on the disk, and is deleted at the next start", task, failure);
+            LOG.warn("The snapshot of task {} may not have been flushed to disk, and will be deleted at the next start",
+                    task, failure);
         }
     }
 
@@ -274,7 +277,7 @@ final class SnapshotExchange implements SnapshotSource {
         try {
             folder.deleteUnwanted(kept::contains);
         } catch (IOException failure) {
-            LOG.warn("Snapshots that have broken off could not be deleted", failure);
+            LOG.warn("Incomplete snapshots could not be deleted", failure);
         }
     }
 
@@ -290,7 +293,7 @@ final class SnapshotExchange implements SnapshotSource {
         try {
             folder.close();
         } catch (IOException failure) {
-            LOG.warn("The folder of snapshots could not be deleted", failure);
+            LOG.warn("The snapshot directory could not be deleted", failure);
         }
     }
 }

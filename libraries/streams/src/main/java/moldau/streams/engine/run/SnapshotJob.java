@@ -109,7 +109,7 @@ final class SnapshotJob implements Runnable {
             }
             if (fetched == null && !isCancelled) Trees.delete(exchange.folder().incoming(task));
         } catch (IOException | Refused | Unreachable | InterruptedException failure) {
-            if (!isCancelled) LOG.warn("Task {} reads its changelogs, as it got no snapshot: {}", task,
+            if (!isCancelled) LOG.warn("Task {} restores from its changelogs, because it got no snapshot: {}", task,
                     failure.toString());
         } finally {
             application.moves().arrived(task);
@@ -119,7 +119,8 @@ final class SnapshotJob implements Runnable {
 
     private boolean mayRead() {
         String forbidden = exchange.proof().forbidden(changelogs.values());
-        if (forbidden != null) LOG.warn("Task {} takes no snapshot: this instance may not read {}", task, forbidden);
+        if (forbidden != null) LOG.warn("Task {} cannot use a snapshot: this instance is not authorized to read {}",
+                task, forbidden);
         return forbidden == null;
     }
 
@@ -170,7 +171,7 @@ final class SnapshotJob implements Runnable {
             Map<String, String> ids = topicIds();
             String objection = objection(offer, ids);
             if (objection != null) {
-                LOG.info("Task {} takes no snapshot from {}: {}", task, peer, objection);
+                LOG.info("Task {} does not use the snapshot from {}: {}", task, peer, objection);
                 return null;
             }
             long bytes = offer.bytes();
@@ -178,7 +179,7 @@ final class SnapshotJob implements Runnable {
             LOG.info("Task {} fetches a snapshot of {} bytes from {}", task, bytes, peer);
             call.take(offer, exchange.folder().incoming(task), count -> came(count, bytes));
             exchange.folder().verifyIncoming(task, offer);
-            LOG.info("Task {} has got its snapshot in {} ms", task, clock.nowMs() - sinceMs);
+            LOG.info("Task {} received its snapshot in {} ms", task, clock.nowMs() - sinceMs);
             return new Fetched(offer, ids);
         } finally {
             exchange.turns().release();
@@ -199,7 +200,7 @@ final class SnapshotJob implements Runnable {
             if (objection == null) objection = staleness(each);
             if (objection == null) objection = take(each);
             if (objection == null) return new Fetched(each.offer(), ids);
-            LOG.info("Task {} does not take the snapshot of {} in {}: {}", task, Instant.ofEpochMilli(each.wallMs()),
+            LOG.info("Task {} does not use the snapshot of {} in {}: {}", task, Instant.ofEpochMilli(each.wallMs()),
                     archive, objection);
         }
         return null;
@@ -213,7 +214,7 @@ final class SnapshotJob implements Runnable {
             here = 0;
             LOG.info("Task {} fetches a snapshot of {} bytes from {}", task, bytes, exchange.archive());
             exchange.archive().take(task, snapshot, exchange.folder().incoming(task), count -> {
-                if (isCancelled) throw new IOException("the task has gone elsewhere");
+                if (isCancelled) throw new IOException("the task was assigned elsewhere");
                 came(Math.min(count, bytes - here), bytes);
             });
             exchange.folder().verifyIncoming(task, snapshot.offer());
@@ -235,7 +236,9 @@ final class SnapshotJob implements Runnable {
                 + Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
         for (SnapshotOffer.Store each : snapshot.offer().stores()) {
             String topic = changelogs.get(each.name()).topic();
-            if (!retention.isKnown(topic)) return "this instance may not describe the configuration of " + topic;
+            if (!retention.isKnown(topic)) {
+                return "this instance is not authorized to describe the configuration of " + topic;
+            }
             if (retention.mayHaveLost(topic, ageMs)) {
                 return "it is older than delete.retention.ms of " + topic + ", so tombstones since then may be gone";
             }
@@ -265,7 +268,7 @@ final class SnapshotJob implements Runnable {
             TopicPartition changelog = changelogs.get(each.name());
             if (changelog == null) return "store " + each.name() + " has no changelog here";
             if (!each.topicId().equals(ids.get(changelog.topic())) || each.offset() >= ends.get(changelog)) {
-                return "store " + each.name() + " is of another topic that had the name " + changelog.topic();
+                return "store " + each.name() + " belongs to an earlier topic with the name " + changelog.topic();
             }
             if (inputs.contains(changelog) && each.offset() >= StateChecks.next(committed, changelog)) {
                 return "store " + each.name() + " has records of " + changelog + " that the group has not committed";
@@ -277,7 +280,7 @@ final class SnapshotJob implements Runnable {
         // A changelog has at least the bytes of its store.
         double recordCost = BYTES_PER_RECORD + REPLAYED_BYTE_COST * (double) offer.bytes() / Math.max(1, records);
         if (gained <= lagAcceptable || gained * recordCost < offer.bytes()) {
-            return "the " + Math.max(0, gained) + " records that it is ahead are read sooner";
+            return "replaying the " + Math.max(0, gained) + " records by which it is ahead is faster";
         }
         long free = Files.getFileStore(application.directory().path()).getUsableSpace();
         boolean hasBegun = Files.exists(exchange.folder().incoming(task));

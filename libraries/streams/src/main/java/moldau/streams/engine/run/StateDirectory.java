@@ -73,8 +73,8 @@ final class StateDirectory implements AutoCloseable {
                         groupMayWrite ? "rwxrwx---" : "rwxr-x---"));
             }
         } catch (IOException failure) {
-            throw new ProcessorStateException("The state directory " + path + " cannot be made: "
-                    + failure + ". Set state.dir to a place that this user may write to.", failure);
+            throw new ProcessorStateException("The state directory " + path + " cannot be created: " + failure
+                    + ". Set state.dir to a directory that this user can write to.", failure);
         }
     }
 
@@ -240,7 +240,7 @@ final class StateDirectory implements AutoCloseable {
             }
             try {
                 if (nowWallMs - Files.getLastModifiedTime(of(each)).toMillis() < delayMs) continue;
-                LOG.info("Deletes the state of task {}: it has not been used for {} ms", each, delayMs);
+                LOG.info("Deleting the state of task {}: it has not been used for {} ms", each, delayMs);
                 deleted.add(each);
                 Trees.deleteAtOnce(of(each));
             } catch (IOException failure) {
@@ -260,7 +260,7 @@ final class StateDirectory implements AutoCloseable {
         for (Path each : Stream.concat(tasks().stream().map(this::of), Stream.of(global())).toList()) {
             long unusedMs = unusedMs(each);
             if (unusedMs <= ageMsMax) continue;
-            LOG.info("Deletes {}: it was last used {} ms ago, and state.cleanup.dir.max.age.ms is {}", each, unusedMs,
+            LOG.info("Deleting {}: it was last used {} ms ago, and state.cleanup.dir.max.age.ms is {}", each, unusedMs,
                     ageMsMax);
             wipe(each);
         }
@@ -356,7 +356,7 @@ final class StateDirectory implements AutoCloseable {
             if (lock != null) lock.release();
             if (lockFile != null) lockFile.close();
         } catch (IOException failure) {
-            LOG.warn("The lock of {} could not be given back", path, failure);
+            LOG.warn("The lock of {} could not be released", path, failure);
         } finally {
             lock = null;
             lockFile = null;

@@ -101,7 +101,7 @@ final class StreamsGroupMember implements GroupMember {
 
     @Override
     public void subscribe(List<String> topics) {
-        throw new IllegalStateException("a member of a streams group reads what its topology does");
+        throw new IllegalStateException("a member of a streams group can read only the topics of its topology");
     }
 
     @Override
@@ -231,7 +231,10 @@ final class StreamsGroupMember implements GroupMember {
         if (error == Errors.UNSUPPORTED_VERSION && joins) {
             sender.fail(new NotTaken("the cluster does not offer streams groups"));
         } else if (error == Errors.GROUP_ID_NOT_FOUND) {
-            if (!mayPass) sender.fail(new NotTaken("the group is of another kind until it is empty (" + words + ")"));
+            if (!mayPass) {
+                sender.fail(new NotTaken("the group has another type, which can change only when it is empty (" + words
+                        + ")"));
+            }
         } else if (error == Errors.UNRELEASED_INSTANCE_ID) {
             if (!hasSaidItWaits) LOG.warn("A thread waits to join group {}: {}", context.groupId(), words);
             hasSaidItWaits = true;

@@ -63,7 +63,7 @@ final class StreamsGroupTasks {
     }
 
     private static void warn(String thread, String why) {
-        LOG.warn("{} has group.protocol=streams, and runs on the classic protocol all the same: {}", thread, why);
+        LOG.warn("{} has group.protocol=streams, but falls back to the classic protocol: {}", thread, why);
     }
 
     /// What the instance says of itself when a thread joins. Blocks.
@@ -175,7 +175,8 @@ final class StreamsGroupTasks {
         for (TaskId task : tasks) {
             SubTopology sub = application.lastPlan().subTopologies().stream()
                     .filter(each -> each.id() == task.subtopology()).findFirst().orElseThrow(() ->
-                            new TaskAssignmentException("The broker gave task " + task + ", which the topology lacks"));
+                            new TaskAssignmentException("The broker assigned task " + task
+                                    + ", which is not in the topology"));
             for (String each : sub.sourceTopics()) counts.put(each, known.getOrDefault(each, 0));
             inputs.put(task, TaskLayout.inputs(sub, task.partition(), counts));
         }

@@ -110,7 +110,7 @@ final class StreamsMember implements Assignor {
         try {
             assignment = ThreadAssignment.read(share.userData());
         } catch (Malformed strange) {
-            throw new TaskAssignmentException("The leader of the group cannot be understood: "
+            throw new TaskAssignmentException("The assignment from the group's leader cannot be parsed: "
                     + strange.getMessage(), strange);
         }
         List<TopicPartition> partitions = List.copyOf(new TreeSet<>(share.partitions()));

@@ -114,7 +114,7 @@ final class TaskCommitter {
             throw judged;
         } catch (Refused | Unreachable | KafkaException failure) {
             if (Refusals.isMigration(failure)) {
-                throw new TaskMigratedException("The group has given the tasks of this thread to others: "
+                throw new TaskMigratedException("The group has assigned the tasks of this thread to other members: "
                         + failure.getMessage(), failure);
             }
             boolean isPassing = Refusals.isCausedBy(failure, RebalanceInProgressException.class)

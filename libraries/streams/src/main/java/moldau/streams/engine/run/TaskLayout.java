@@ -69,9 +69,9 @@ final class TaskLayout {
                 return count > 0;
             });
             if (!isAny) {
-                throw new TopologyException("The number of partitions of " + open.iterator().next()
-                        + " cannot be told: its writers read no topic whose number is known. Create a topic that"
-                        + " they read, or give it a number with Repartitioned.withNumberOfPartitions.");
+                throw new TopologyException("The number of partitions of " + open.iterator().next() + " cannot be"
+                        + " determined: its writers read no topic with a known number. Create a topic that they read,"
+                        + " or set the number with Repartitioned.withNumberOfPartitions.");
             }
         }
     }
@@ -109,9 +109,8 @@ final class TaskLayout {
             most = Math.max(most, counts.get(each));
         }
         if (new TreeSet<>(fixed.values()).size() > 1) {
-            throw new TopologyException("Topics that are joined need equal numbers of partitions,"
-                    + " but these have " + fixed + ". Repartition one of them (KStream.repartition),"
-                    + " or create the topics anew.");
+            throw new TopologyException("Joined topics must be co-partitioned, but their numbers of partitions differ: "
+                    + fixed + ". Repartition one of them (KStream.repartition), or recreate the topics.");
         }
         int count = fixed.isEmpty() ? most : fixed.values().iterator().next();
         for (String each : topics) counts.put(each, count);

@@ -190,7 +190,7 @@ final class TaskLoop implements Runnable {
         @Override
         public void lost(Collection<TopicPartition> partitions) {
             if (isClosed) return;
-            LOG.warn("{} was taken for dead by its group, and begins anew with its tasks", name);
+            LOG.warn("{} was removed from its group, and restarts its tasks", name);
             callbacks.run(TaskLoop.this::dropTasks);
         }
     }
@@ -199,7 +199,9 @@ final class TaskLoop implements Runnable {
     private void letGo(Collection<TopicPartition> revoked) {
         if (tasks.wouldLoseWork(member.active())) {
             boolean isCommitted = work.commit(deleted(revoked));
-            if (!isCommitted) throw new TaskMigratedException("The group took no commit for tasks that are to go");
+            if (!isCommitted) {
+                throw new TaskMigratedException("The group rejected the commit for the tasks that are being revoked");
+            }
         }
         tasks.assign(member.active(), member.assignment().standby());
         for (TopicPartition each : consumer.assignment()) {
@@ -219,7 +221,7 @@ final class TaskLoop implements Runnable {
         switch (assignment.error()) {
             case ThreadAssignment.NONE -> { }
             case ThreadAssignment.SHUT_DOWN -> {
-                LOG.error("An instance of the application has failed and asks all to end");
+                LOG.error("An instance of the application has failed and requested that all instances shut down");
                 watch.shutDown();
             }
             default -> member.throwRefusal();
@@ -246,10 +248,10 @@ final class TaskLoop implements Runnable {
             step();
             failingSinceMs = -1;
         } catch (TaskMigratedException gone) {
-            LOG.warn("{} begins anew with its tasks: {}", name, gone.getMessage());
+            LOG.warn("{} restarts its tasks: {}", name, gone.getMessage());
             beginAnew();
         } catch (TaskCorruptedException corrupted) {
-            LOG.warn("{} makes the state of {} anew", name, corrupted.corruptedTasks());
+            LOG.warn("{} rebuilds the state of {}", name, corrupted.corruptedTasks());
             revive(corrupted.corruptedTasks());
         } catch (TimeoutException | Unreachable silent) {
             long nowMs = clock.nowMs();
@@ -262,7 +264,7 @@ final class TaskLoop implements Runnable {
             if (tasks.isUpsetBy(member.active())) beginAnew();
         } catch (RuntimeException failure) {
             if (!tasks.hasCorruptStore()) throw failure;
-            LOG.debug("{} failed at a corrupt store", name, failure);
+            LOG.debug("{} failed because of a corrupt store", name, failure);
         }
         if (tasks.hasCorruptStore()) revive(Set.of());
     }
@@ -312,7 +314,7 @@ final class TaskLoop implements Runnable {
             }
             case LEAVE -> end(true);
             case GIVE_UP -> {
-                LOG.info("{} ends with its tasks: no other instance has taken them over in time", name);
+                LOG.info("{} shuts down with its tasks: no other instance took them over in time", name);
                 end(false);
             }
         }
@@ -411,7 +413,7 @@ final class TaskLoop implements Runnable {
         if (tasks == null) return;
         quietly("close its tasks", this::dropTasks);
         isClosed = true;
-        quietly("ask the other instances to end", () -> {
+        quietly("ask the other instances to shut down", () -> {
             member.askForTheEnd();
             consumer.pause(consumer.assignment());
             consumer.rejoin();
@@ -424,10 +426,11 @@ final class TaskLoop implements Runnable {
 
     private void close(boolean isClean) {
         boolean isCommitted = isClean && work != null
-                && quietly("commit at its end; what it did since the last commit is done again", this::commitAtTheEnd);
+                && quietly("commit at shutdown; records since the last commit will be processed again",
+                        this::commitAtTheEnd);
         isClosed = true;
         if (tasks != null) quietly("close a task", () -> tasks.closeAll(isCommitted));
-        if (restorer != null) quietly("close its reader of changelogs", restorer::close);
+        if (restorer != null) quietly("close its changelog reader", restorer::close);
         if (sender != null) quietly("close its producer", sender::close);
         if (consumer != null) quietly("close its consumer", this::closeConsumer);
     }

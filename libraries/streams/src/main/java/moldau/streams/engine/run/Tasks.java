@@ -218,7 +218,7 @@ final class Tasks {
             if (isOfSnapshot || failure instanceof TaskCorruptedException) cleanup.run(() -> deleteState(id));
             application.directory().unlock(id, this);
             if (isOfSnapshot) {
-                LOG.warn("Task {} reads its changelogs, as its snapshot cannot be opened: {}", id,
+                LOG.warn("Task {} restores from its changelogs, because its snapshot cannot be opened: {}", id,
                         failure.getMessage());
             } else if (half != null && half.corruption() != null) {
                 application.idleState().taken(id);
@@ -274,7 +274,7 @@ final class Tasks {
             each.unusedMs = 0;
         }
         for (TaskId each : strange) {
-            LOG.warn("The state of task {} is not that of its changelog any more: it is made anew", each);
+            LOG.warn("The state of task {} no longer matches its changelog, and is rebuilt", each);
             wipe(held.get(each));
         }
     }
@@ -395,7 +395,7 @@ final class Tasks {
     /// Has the state made anew of tasks whose changelogs were cut while they were read. Running tasks go on.
     void wipeThoseAheadOfLogs() {
         for (HeldTask each : held.values().stream().filter(it -> it.isAheadOfLog).toList()) {
-            LOG.warn("The state of task {} has records that its changelog has lost: it is made anew", each.id);
+            LOG.warn("The state of task {} has records that its changelog has lost, and is rebuilt", each.id);
             isWaiting = true;
             wipe(each);
         }

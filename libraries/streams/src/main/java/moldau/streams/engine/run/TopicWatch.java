@@ -43,12 +43,12 @@ final class TopicWatch {
                 boolean isResized = topic.errorCode() == Errors.NONE
                         && topic.partitions().size() != assigned.get(topic.name());
                 if (!isGone && !isResized) continue;
-                LOG.info("Topic {} {}, so tasks are assigned anew", topic.name(),
+                LOG.info("Topic {} {}, so tasks are reassigned", topic.name(),
                         isGone ? "is gone" : "has " + topic.partitions().size() + " partitions");
                 hasChanged = true;
             }
         } catch (RuntimeException silent) {
-            LOG.debug("The topics of {} could not be looked at", application.id(), silent);
+            LOG.debug("The topics of {} could not be checked", application.id(), silent);
         } finally {
             isAsking = false;
         }

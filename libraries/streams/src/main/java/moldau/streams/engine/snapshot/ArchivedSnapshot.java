@@ -40,7 +40,7 @@ public record ArchivedSnapshot(long wallMs, SnapshotOffer offer, List<String> ha
     static ArchivedSnapshot read(byte[] bytes) throws IOException {
         int end = bytes.length - Integer.BYTES;
         if (end < 0 || ByteBuffer.wrap(bytes).getInt(end) != sum(bytes, end)) {
-            throw new IOException("it is damaged, or not written to its end");
+            throw new IOException("it is corrupt or incomplete");
         }
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, end));
         if (in.readInt() != MAGIC) throw new IOException("it is of a format that this release does not know");
@@ -49,7 +49,7 @@ public record ArchivedSnapshot(long wallMs, SnapshotOffer offer, List<String> ha
         List<String> hashes = new ArrayList<>();
         for (int left = offer.files().size(); left > 0; left--) {
             hashes.add(in.readUTF());
-            if (!HASH.matcher(hashes.getLast()).matches()) throw new IOException(hashes.getLast() + " is no hash");
+            if (!HASH.matcher(hashes.getLast()).matches()) throw new IOException(hashes.getLast() + " is not a hash");
         }
         return new ArchivedSnapshot(wallMs, offer, hashes);
     }

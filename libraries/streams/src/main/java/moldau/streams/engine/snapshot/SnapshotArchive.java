@@ -94,7 +94,7 @@ public final class SnapshotArchive {
         try {
             return ArchivedSnapshot.read(bytes);
         } catch (IOException spoiled) {
-            LOG.warn("The snapshot {} is passed over: {}", list, spoiled.getMessage());
+            LOG.warn("The snapshot {} is skipped: {}", list, spoiled.getMessage());
             return null;
         }
     }
@@ -194,7 +194,7 @@ public final class SnapshotArchive {
             Thread.sleep(Duration.ofNanos(allowance.take(bytes, System.nanoTime())));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the instance ends");
+            throw new InterruptedIOException("the instance is shutting down");
         }
     }
 

@@ -66,7 +66,9 @@ public final class SnapshotFetch implements AutoCloseable {
             socket.setSoTimeout(FileSums.silenceMs(bytes));
             line.sendNumbers(had, sum.getValue());
             long from = line.receiveNumber();
-            if (from != had && from != 0) throw new IOException(path.getFileName() + " is to go on where it is not");
+            if (from != had && from != 0) {
+                throw new IOException(path.getFileName() + " cannot be resumed at that position");
+            }
             if (from == 0) sum.reset();
             file.setLength(from);
             file.seek(from);
@@ -80,7 +82,7 @@ public final class SnapshotFetch implements AutoCloseable {
             }
             if (line.receiveNumber() != sum.getValue()) {
                 file.setLength(0);
-                throw new IOException(path.getFileName() + " has come with another checksum than it was sent with");
+                throw new IOException(path.getFileName() + " arrived with a wrong checksum");
             }
         }
     }

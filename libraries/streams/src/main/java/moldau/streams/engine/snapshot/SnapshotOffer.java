@@ -55,7 +55,7 @@ public record SnapshotOffer(List<Store> stores) {
         for (int left = in.readInt(); left > 0; left--) {
             Store store = new Store(in.readUTF(), below(in.readUTF()), in.readUTF(), in.readLong(), new ArrayList<>());
             if (!store.directory.equals(store.name) && !store.directory.equals("rocksdb/" + store.name)) {
-                throw new IOException("store " + store.name + " does not belong into " + store.directory);
+                throw new IOException("store " + store.name + " does not belong to " + store.directory);
             }
             for (int more = in.readInt(); more > 0; more--) {
                 File file = new File(below(in.readUTF()), in.readLong());
@@ -69,8 +69,9 @@ public record SnapshotOffer(List<Store> stores) {
 
     private static String below(String path) throws IOException {
         for (String name : path.split("/", -1)) {
-            if (!name.matches("[\\w.-]+") || name.matches("\\.\\.?")) throw new IOException(path
-                    + " is no file of a store");
+            if (!name.matches("[\\w.-]+") || name.matches("\\.\\.?")) {
+                throw new IOException(path + " is not a file of a store");
+            }
         }
         return path;
     }

@@ -98,7 +98,7 @@ public final class SnapshotServer implements AutoCloseable {
             LOG.trace("Nobody asks for a snapshot");
         } catch (IOException failure) {
             if (listener.isClosed()) return;
-            LOG.warn("A call for a snapshot could not be taken: {}", failure.toString());
+            LOG.warn("A snapshot connection could not be accepted: {}", failure.toString());
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
         }
     }
@@ -127,7 +127,8 @@ public final class SnapshotServer implements AutoCloseable {
                 SnapshotConnection line = SnapshotConnection.answer(socket, own, source::isMember);
                 give(line, TaskId.parse(line.receiveText()));
             } catch (EOFException | InterruptedException _) {
-                LOG.debug("{} wants no more of a snapshot, or this instance ends", socket.getRemoteSocketAddress());
+                LOG.debug("{} stopped fetching a snapshot, or this instance is shutting down",
+                        socket.getRemoteSocketAddress());
             } catch (IOException | StreamsException failure) {
                 LOG.info("{} gets no snapshot: {}", socket.getRemoteSocketAddress(), failure.getMessage());
             } finally {

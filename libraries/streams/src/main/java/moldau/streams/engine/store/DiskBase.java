@@ -468,7 +468,7 @@ final class DiskBase {
         try {
             return closed ? 0 : measure.take();
         } catch (RocksDBException failed) {
-            throw error("look after the memory of", failed);
+            throw error("manage the memory of", failed);
         } finally {
             open.unlockRead(stamp);
         }

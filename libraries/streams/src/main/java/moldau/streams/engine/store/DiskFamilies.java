@@ -131,10 +131,9 @@ final class DiskFamilies {
             ColumnFamilyHandle from = families.get(family(other));
             if (other == layout || from == null || isEmpty(from)) continue;
             if (other.ordinal() > layout.ordinal()) {
-                throw new ProcessorStateException("Store " + store + " in " + directory
-                        + " keeps more beside its values than is asked for now (" + other
-                        + ", not " + layout + "). Delete the directory to restore the store from"
-                        + " its changelog.");
+                throw new ProcessorStateException("Store " + store + " in " + directory + " has a different value"
+                        + " format than the topology now needs (" + other + ", not " + layout
+                        + "). Delete the directory to restore the store from its changelog.");
             }
             try (RocksIterator entries = db.newIterator(from)) {
                 for (entries.seekToFirst(); entries.isValid(); entries.next()) {

@@ -62,7 +62,7 @@ final class DiskMemory {
             if (shared == null) shared = new DiskMemory(shares);
             if (shared.bound != shares.bytesMax()) {
                 throw new ConfigException(StreamsSettings.MOLDAU_STATE_MEMORY_MAX_BYTES.key(), shares.bytesMax(),
-                        "it bounds the whole process, where " + shared.bound + " is in force");
+                        "it limits the whole process, where " + shared.bound + " already applies");
             }
             if (++shared.users > shared.usersMax) shared.warn();
             return shared;

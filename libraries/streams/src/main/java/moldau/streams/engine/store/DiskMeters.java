@@ -71,10 +71,10 @@ final class DiskMeters {
                         ticker(TickerType.COMPACT_READ_BYTES))
                 .rate("bytes-written-compaction-rate", "Bytes that compaction writes a second.",
                         ticker(TickerType.COMPACT_WRITE_BYTES))
-                .gauge("write-stall-duration-total", "Microseconds for which writes were held up.", stalledMicros)
+                .gauge("write-stall-duration-total", "Microseconds for which writes were stalled.", stalledMicros)
                 .average("write-stall-duration-avg", "The same for each write.", stalledMicros,
                         ticker(TickerType.WRITE_DONE_BY_SELF))
-                .gauge("number-open-files", "Files of tables that are in use.",
+                .gauge("number-open-files", "SST files that are open.",
                         () -> bases.get().stream().mapToLong(DiskBase::fileCount).sum())
                 .gauge("number-file-errors-total", "Files that could not be opened.",
                         ticker(TickerType.NO_FILE_ERRORS));
@@ -85,7 +85,7 @@ final class DiskMeters {
     }
 
     private void ratio(MetricGroup group, String name, TickerType hits, TickerType misses) {
-        group.average(name + "-hit-ratio", "The part of the reads that found what they looked for there.",
+        group.average(name + "-hit-ratio", "The hit ratio: the fraction of reads that found their data there.",
                 ticker(hits), () -> count(hits) + count(misses));
     }
 

@@ -273,17 +273,17 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to) {
-        throw new UnsupportedOperationException("Versions are found by their key, not by ranges.");
+        throw new UnsupportedOperationException("A versioned store supports lookups by key, not range queries.");
     }
 
     @Override
     public KeyValueIterator<Bytes, byte[]> all() {
-        throw new UnsupportedOperationException("Versions are found by their key, and cannot be listed.");
+        throw new UnsupportedOperationException("A versioned store supports lookups by key, and cannot be listed.");
     }
 
     private static UnsupportedOperationException byTime() {
         return new UnsupportedOperationException(
-                "Each change of a store with versions needs its time.");
+                "Each change of a versioned store needs a timestamp.");
     }
 
     @Override

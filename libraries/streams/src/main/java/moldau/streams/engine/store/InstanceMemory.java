@@ -62,7 +62,7 @@ public final class InstanceMemory {
 
     public void show(InstanceMetrics metrics, String clientId) {
         MetricGroup group = metrics.group("stream-memory-metrics", "client-id", clientId)
-                .gauge("max-bytes", "The bound of the process; NaN if it has none.",
+                .gauge("max-bytes", "The memory limit of the process; NaN if it has none.",
                         () -> shares.isBounded() ? shares.bytesMax() : Double.NaN)
                 .gauge("restoring-bytes", "Of changelogs, waiting to be written; in the process.",
                         OpenBases.LOADING_BYTES::get)

@@ -15,8 +15,8 @@ final class Ranges {
     /// always that of the keys: negative numbers come last.
     static boolean isEmpty(Bytes from, Bytes to) {
         if (from == null || to == null || from.compareTo(to) <= 0) return false;
-        LOG.warn("A range is empty, as its first key has larger bytes than its last. Either the two are swapped, or"
-                + " their bytes have another order than they, as those of negative numbers do.");
+        LOG.warn("The range is empty, because its first key sorts after its last key as bytes. Either the keys are"
+                + " swapped, or their serialized order differs from their natural order, as with negative numbers.");
         return true;
     }
 

@@ -138,7 +138,7 @@ final class TypedVersions<K, V>
 
             @Override
             public boolean hasNext() {
-                if (isClosed) throw new IllegalStateException("These versions were closed; ask the store again.");
+                if (isClosed) throw new IllegalStateException("This iterator is closed; query the store again.");
                 return found.hasNext();
             }
 

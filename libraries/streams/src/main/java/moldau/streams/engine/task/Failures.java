@@ -18,7 +18,7 @@ import moldau.streams.processor.api.Record;
 
 /// Asks the handlers what to do, does it, and sends what they want on a dead-letter topic.
 final class Failures {
-    private static final String NO_ANSWER = "The handler answered null, not what to do.";
+    private static final String NO_ANSWER = "The exception handler returned null instead of a response.";
 
     private final StreamTask task;
     private final DeserializationExceptionHandler deserialization;
@@ -106,8 +106,8 @@ final class Failures {
         }
         send(response.deadLetterQueueRecords());
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
-            throw new Failed("Sink " + sink + " cannot make bytes of a record for topic " + record.topic()
-                    + ", of time " + record.timestamp(), thrown);
+            throw new Failed("Sink " + sink + " cannot serialize a record for topic " + record.topic()
+                    + ", with timestamp " + record.timestamp(), thrown);
         }
         task.meters.dropped();
     }

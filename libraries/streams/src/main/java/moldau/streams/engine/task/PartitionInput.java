@@ -159,8 +159,8 @@ final class PartitionInput {
         } catch (StreamsException own) {
             throw own;
         } catch (RuntimeException thrown) {
-            throw new StreamsException(extractor.getClass().getName() + " failed to find the time of"
-                    + " record " + record.topic() + "-" + record.partition() + " offset "
+            throw new StreamsException(extractor.getClass().getName() + " failed to extract the timestamp of record "
+                    + record.topic() + "-" + record.partition() + " offset "
                     + record.offset(), thrown);
         }
     }

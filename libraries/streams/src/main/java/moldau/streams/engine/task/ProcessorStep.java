@@ -36,8 +36,8 @@ final class ProcessorStep extends TaskStep {
                     (Processor<Object, Object, Object, Object>) supplier.get();
             case FixedKeyProcessorSupplier<?, ?, ?> supplier -> new FixedKey(
                     (FixedKeyProcessor<Object, Object, Object>) supplier.get());
-            default -> throw new TopologyException("The supplier of " + node.name()
-                    + " makes no processors: " + node.supplier().getClass().getName());
+            default -> throw new TopologyException("The supplier of " + node.name() + " did not create a processor: "
+                    + node.supplier().getClass().getName());
         };
         return processor;
     }

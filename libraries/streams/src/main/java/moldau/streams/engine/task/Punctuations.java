@@ -71,7 +71,7 @@ final class Punctuations {
         long intervalMs = interval.toMillis();
         if (intervalMs < 1) {
             throw new IllegalArgumentException(
-                    "Punctuators are called every 1 ms or less often, not every " + interval);
+                    "The punctuation interval must be at least 1 ms, not " + interval);
         }
         return intervalMs;
     }

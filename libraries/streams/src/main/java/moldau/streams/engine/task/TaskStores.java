@@ -246,7 +246,7 @@ final class TaskStores implements StoreContext {
                 new Restoring(ValueLayout.of(store), stateRestoreCallback, commitCallback));
         if (before != null) {
             throw new IllegalArgumentException(
-                    "Store " + store.name() + " registers twice. Its init() is to do that once.");
+                    "Store " + store.name() + " was registered twice. Its init() must register it once.");
         }
     }
 
@@ -447,7 +447,7 @@ final class TaskStores implements StoreContext {
     public File stateDir() {
         if (!directory.isDirectory() && !directory.mkdirs()) {
             throw new ProcessorStateException("The state directory " + directory
-                    + " cannot be made. Check state.dir and its permissions.");
+                    + " cannot be created. Check state.dir and its permissions.");
         }
         return directory;
     }

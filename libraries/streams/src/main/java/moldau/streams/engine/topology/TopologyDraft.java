@@ -109,21 +109,21 @@ public class TopologyDraft {
     private void checkParents(TopologyNode node) {
         String kind = node instanceof TopologyNode.Sink ? "Sink " : "Processor ";
         if (node.parents().isEmpty()) {
-            throw new TopologyException(kind + node.name() + " gets records from nobody. Name a node above it.");
+            throw new TopologyException(kind + node.name() + " has no parent. Name a parent node.");
         }
         for (String parent : node.parents()) {
             if (parent.equals(node.name())) {
                 throw new TopologyException(
-                        kind + node.name() + " names itself as the node above it.");
+                        kind + node.name() + " names itself as its parent.");
             }
             TopologyNode found = nodes.get(parent);
             if (found == null) {
-                throw new TopologyException(kind + node.name() + " is to get records from " + parent
-                        + ", but there is no such node. Add that one first.");
+                throw new TopologyException(kind + node.name() + " has the parent " + parent
+                        + ", but there is no such node. Add the parent first.");
             }
             if (found instanceof TopologyNode.Sink) {
-                throw new TopologyException(kind + node.name() + " is to get records from " + parent
-                        + ", but a sink gives none on. Name the node above the sink.");
+                throw new TopologyException(kind + node.name() + " has the parent " + parent
+                        + ", but a sink cannot have children. Use the sink's parent.");
             }
         }
     }
@@ -164,8 +164,8 @@ public class TopologyDraft {
             }
             Shared store = stores.get(name);
             if (store == null) {
-                throw new TopologyException(processor + " is to use store " + name
-                        + ", but there is none of that name. Add the store first.");
+                throw new TopologyException(processor + " needs store " + name
+                        + ", but there is no store of that name. Add the store first.");
             }
             if (!nodes.containsKey(processor)) {
                 throw new TopologyException(processor + " is to use store " + name
@@ -236,8 +236,8 @@ public class TopologyDraft {
         if (!isPlanned) {
             formerNames.checkNotTooLate(this, config);
             for (String missed : settings.missedOf(config)) {
-                LOG.warn("{} has no effect: it counts while a topology is built. Give the settings to the"
-                        + " StreamsBuilder or Topology, too, as new TopologyConfig(new StreamsConfig(settings)).",
+                LOG.warn("{} has no effect, because it applies while a topology is built. Also pass the settings to"
+                        + " the StreamsBuilder or Topology, as new TopologyConfig(new StreamsConfig(settings)).",
                         missed);
             }
             isPlanned = true;

@@ -7,7 +7,7 @@ public class TimeWindow extends Window {
     public TimeWindow(long startMs, long endMs) {
         super(startMs, endMs);
         if (startMs == endMs) {
-            throw new IllegalArgumentException("A window that begins and ends at " + startMs + " holds no moment.");
+            throw new IllegalArgumentException("A window cannot begin and end at the same time, " + startMs + ".");
         }
     }
 

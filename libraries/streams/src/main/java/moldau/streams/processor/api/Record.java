@@ -31,8 +31,8 @@ public class Record<K, V> implements ReadOnlyRecord<K, V> {
     }
 
     static StreamsException negative(long timestamp) {
-        return new StreamsException("A record cannot be made", new IllegalArgumentException(
-                "Its time is 0 or later, not " + timestamp));
+        return new StreamsException("The record cannot be created", new IllegalArgumentException(
+                "Its timestamp must be 0 or more, not " + timestamp));
     }
 
     @Override

@@ -64,7 +64,8 @@ public class KafkaStreamsAssignment {
         Map<TaskId, AssignedTask> tasks = new TreeMap<>();
         for (AssignedTask each : assignment) {
             if (tasks.put(each.id(), each) != null) {
-                throw new IllegalStateException("Task " + each.id() + " is to run or to stand by there, not both");
+                throw new IllegalStateException("Task " + each.id()
+                        + " cannot be both active and standby on one instance");
             }
         }
         return new KafkaStreamsAssignment(processId, tasks, null);

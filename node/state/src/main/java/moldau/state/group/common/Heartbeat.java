@@ -34,7 +34,7 @@ public record Heartbeat(String groupId, String memberId, String instanceId, Stri
         if (rackId != null && rackId.isBlank()) {
             return Refusal.invalid("The rack id is empty. Set client.rack to a name, or leave it out.");
         }
-        if (epoch < LEAVES_FOR_A_WHILE) return Refusal.invalid("There is no member epoch " + epoch + ".");
+        if (epoch < LEAVES_FOR_A_WHILE) return Refusal.invalid("Member epoch " + epoch + " is not valid.");
         return epoch == LEAVES_FOR_A_WHILE && instanceId == null
                 ? Refusal.invalid("Only a member with an instance id can leave temporarily.") : null;
     }
@@ -68,8 +68,8 @@ public record Heartbeat(String groupId, String memberId, String instanceId, Stri
     }
 
     public Refusal fenced(int current) {
-        return new Refusal(Errors.FENCED_MEMBER_EPOCH, "The member is in epoch " + current + ", not " + epoch
-                + ". It has to give up its assignment and join again.");
+        return new Refusal(Errors.FENCED_MEMBER_EPOCH,
+                "The member's epoch is " + current + ", not " + epoch + ". It must give up its assignment and rejoin.");
     }
 
     public Refusal unknownMember() {

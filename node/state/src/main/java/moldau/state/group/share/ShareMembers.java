@@ -88,7 +88,7 @@ public final class ShareMembers {
         Refusal refusal = beat.sender().checkFields(true);
         if (refusal != null) return refusal;
         if (!isMemberId(beat.member())) {
-            return Refusal.invalid("A member id has 1 to " + MEMBER_ID_LENGTH_MAX + " characters.");
+            return Refusal.invalid("A member id must have 1 to " + MEMBER_ID_LENGTH_MAX + " characters.");
         }
         List<String> names = beat.request.subscribedTopicNames();
         return beat.request.memberEpoch() == Heartbeat.JOINS && (names == null || names.isEmpty())

@@ -159,7 +159,7 @@ public final class ShareOffsets {
     }
 
     private static Decision<GroupRecord, ShareErrands<Leave>> notEmpty(String id) {
-        return refuse(Errors.NON_EMPTY_GROUP, "Group " + id + " has members: stop them first.");
+        return refuse(Errors.NON_EMPTY_GROUP, "Group " + id + " has active members. Stop them first.");
     }
 
     private static Decision<GroupRecord, ShareErrands<Leave>> refuse(short error, String why) {

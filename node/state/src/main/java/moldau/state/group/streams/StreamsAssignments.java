@@ -180,12 +180,12 @@ public final class StreamsAssignments {
         var all = new ArrayList<Status>(0);
         StreamsGroupMemberMetadataValue member = group.members().get(beat.member());
         if (isStale(group, member)) {
-            all.add(GroupStatus.STALE_TOPOLOGY.because("The member's topology is of epoch " + member.topologyEpoch()
-                    + " and the group's of " + group.topology().epoch() + ", so it gets no tasks."));
+            all.add(GroupStatus.STALE_TOPOLOGY.because("The member's topology has epoch " + member.topologyEpoch()
+                    + ", but the group's has epoch " + group.topology().epoch() + ", so the member gets no tasks."));
         }
         if (!layout.isReady()) all.add(layout.obstacle());
         if (pauseMs > 0) {
-            all.add(GroupStatus.ASSIGNMENT_DELAYED.because("Tasks are given out after the group's "
+            all.add(GroupStatus.ASSIGNMENT_DELAYED.because("Tasks will be assigned after the group's "
                     + (beat.caller().nowMs() < group.gathersUntilMs
                             ? "initial rebalance delay." : "assignment interval.")));
         }

@@ -66,11 +66,11 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
         if (refusal != null) return refusal.message();
         long lists = Stream.of(request.activeTasks(), request.standbyTasks(), request.warmupTasks())
                 .filter(each -> each != null).count();
-        if (lists != 0 && lists != 3) return "Active, standby and warm-up tasks are told together, or not at all.";
-        if (!joins()) return request.topology() == null ? "" : "A topology is told on joining only.";
-        if (request.rebalanceTimeoutMs() == -1) return "A member that joins has to tell its rebalance timeout.";
-        if (lists == 0 || !owned().isEmpty()) return "A member that joins has to tell that it has no tasks.";
-        if (request.topology() == null) return "A member that joins has to tell its topology.";
+        if (lists != 0 && lists != 3) return "Active, standby and warm-up tasks must be sent together or not at all.";
+        if (!joins()) return request.topology() == null ? "" : "A member can send its topology only when it joins.";
+        if (request.rebalanceTimeoutMs() == -1) return "A member that joins has to send its rebalance timeout.";
+        if (lists == 0 || !owned().isEmpty()) return "A member that joins has to send empty lists of tasks.";
+        if (request.topology() == null) return "A member that joins has to send its topology.";
         return request.topology().subtopologies().stream().allMatch(each -> each.sourceTopicRegex().isEmpty())
                 ? "" : "A streams group reads topics by name: patterns need group.protocol=classic.";
     }

@@ -75,8 +75,8 @@ public final class StreamsMembers {
         boolean isDeserted = group.isDeserted();
         boolean isOther = group.topology() == GroupTopology.NONE || !topology.isSameAs(group.topology());
         if (isOther && !isDeserted && topology.epoch() >= group.topology().epoch()) {
-            return refuse(Errors.INVALID_REQUEST, "The members of group " + group.id() + " run another topology."
-                    + " Stop them all; as soon as the group is empty it takes the new one.");
+            return refuse(Errors.INVALID_REQUEST, "The members of group " + group.id()
+                    + " run a different topology. Stop them all; the group accepts the new topology once it is empty.");
         }
 
         var records = new ArrayList<>(first);

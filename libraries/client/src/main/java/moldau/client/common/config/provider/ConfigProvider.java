@@ -26,6 +26,6 @@ public interface ConfigProvider extends Configurable, Closeable {
     }
 
     private UnsupportedOperationException tellsNoChanges() {
-        return new UnsupportedOperationException(getClass().getName() + " does not tell of changes.");
+        return new UnsupportedOperationException(getClass().getName() + " does not support subscribing to changes.");
     }
 }

@@ -20,7 +20,7 @@ record PermittedPaths(List<Path> roots) {
         if (text.isBlank()) return new PermittedPaths(List.of());
         return new PermittedPaths(Stream.of(text.split(",")).map(String::trim).map(name -> {
             Path root = Path.of(name).isAbsolute() ? real(Path.of(name)) : null;
-            if (root == null) throw new ConfigException(SETTING, name, "an absolute path that exists belongs here");
+            if (root == null) throw new ConfigException(SETTING, name, "it must be an absolute path that exists");
             return root;
         }).toList());
     }

@@ -53,11 +53,11 @@ public class ClientJwtValidator implements JwtValidator {
 
     private static Map<String, Object> claims(String token) {
         String[] parts = String.valueOf(token).split("\\.", -1);
-        if (parts.length != 3) throw new JwtValidatorException("A JWT has three parts, with dots between them.");
+        if (parts.length != 3) throw new JwtValidatorException("A JWT must have three parts, separated by dots.");
         try {
             return JsonValue.object(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException | Malformed unreadable) {
-            throw new JwtValidatorException("The claims of the token are no JSON in base64.", unreadable);
+            throw new JwtValidatorException("The claims of the token are not Base64-encoded JSON.", unreadable);
         }
     }
 }

@@ -22,9 +22,9 @@ public class OAuthBearerLoginCallbackHandler implements AuthenticateCallbackHand
     public static final String CLIENT_ID_CONFIG = "clientId";
     public static final String CLIENT_SECRET_CONFIG = "clientSecret";
     public static final String SCOPE_CONFIG = "scope";
-    public static final String CLIENT_ID_DOC = "Who asks for tokens.";
-    public static final String CLIENT_SECRET_DOC = "The password of who asks for tokens.";
-    public static final String SCOPE_DOC = "What tokens are asked for.";
+    public static final String CLIENT_ID_DOC = "The OAuth client id.";
+    public static final String CLIENT_SECRET_DOC = "The OAuth client secret.";
+    public static final String SCOPE_DOC = "The scope to request for tokens.";
 
     private JwtRetriever retriever;
     private JwtValidator validator;
@@ -39,7 +39,8 @@ public class OAuthBearerLoginCallbackHandler implements AuthenticateCallbackHand
         for (AppConfigurationEntry entry : jaasConfigEntries) {
             ConfigVariables.under("extension_", entry.getOptions()).forEach((name, value) -> {
                 if (!name.matches("[A-Za-z]+") || name.equals("auth")) {
-                    throw new ConfigException("An extension has a name of letters other than auth, not " + name + ".");
+                    throw new ConfigException("An extension's name must consist of letters and cannot be auth, but is "
+                            + name + ".");
                 }
                 extensions.put(name, value.toString());
             });

@@ -82,7 +82,7 @@ public class OAuthBearerLoginModule implements LoginModule {
     @Override
     public boolean logout() {
         if (token == null) return false;
-        if (!isCommitted) throw new IllegalStateException("A log-in is under way: commit or abort it first.");
+        if (!isCommitted) throw new IllegalStateException("A login is in progress: commit or abort it first.");
         subject.getPrivateCredentials().removeIf(each -> each == token);
         subject.getPublicCredentials().removeIf(each -> each == extensions);
         token = null;

@@ -12,7 +12,7 @@ public class OAuthBearerValidatorCallback implements Callback {
     private String errorOpenIDConfiguration;
 
     public OAuthBearerValidatorCallback(String tokenValue) {
-        if (tokenValue.isEmpty()) throw new IllegalArgumentException("An empty text is no token.");
+        if (tokenValue.isEmpty()) throw new IllegalArgumentException("The token cannot be empty.");
         this.tokenValue = tokenValue;
     }
 
