@@ -65,6 +65,8 @@ final class PipelineMember implements Resident {
                 "group.id", Pipeline.GROUP,
                 "auto.offset.reset", "earliest",
                 "enable.auto.commit", "false",
+                // A JoinGroup to a broker that has lost its power is given up only after this time.
+                "max.poll.interval.ms", "20000",
                 "request.timeout.ms", requestTimeoutMs));
         settings.putAll(EverythingProfile.groupProtocol(chance));
         consumer = Consumer.open(world, settings);
