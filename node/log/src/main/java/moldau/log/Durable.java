@@ -13,6 +13,9 @@ final class Durable {
     private final Unsynced metadata = new Unsynced();
     private int generation;
     private long flushedMs;
+    /// The last flush found the disk full. It has to be tried again even if nothing more is appended, because a
+    /// follower that waits for the recovery point fetches nothing until then.
+    private boolean isFlushOwed;
 
     /// Changes of what is synced by name, not by offset. They are done with when a flush that began after
     /// them has run, not when it was made: the process may end before, in good order, too.
@@ -106,7 +109,7 @@ final class Durable {
         boolean hasSegmentToLeave = log.settings().tiering().movesOut() && log.segments.count() > 1;
         if (hasSegmentToLeave && !isFlushed(log.segments.active().baseOffset)) return true;
         if (recoveryPoint >= log.endOffset()) return false;
-        return log.endOffset() - recoveryPoint >= log.settings().flushMessages()
+        return isFlushOwed || log.endOffset() - recoveryPoint >= log.settings().flushMessages()
             || nowMs - flushedMs >= log.settings().flushMs();
     }
 
@@ -164,7 +167,8 @@ final class Durable {
     long flushed(Flush flush, long nowMs) {
         if (flush.tierStart != TierStartFile.NONE) log.tier().startFlushed(flush.tierStart, flush.isTierStartStored);
         if (flush.generation() != generation) return recoveryPoint;
-        if (!flush.isComplete()) return flush.upTo();
+        isFlushOwed = !flush.isComplete();
+        if (isFlushOwed) return flush.upTo();
         ownDirectory.synced(flush.directoryChanges);
         parent.synced(flush.parentChanges);
         metadata.synced(flush.metadataChanges);

@@ -46,6 +46,21 @@ final class FullDiskTest {
     }
 
     @Test
+    void aFlushThatFoundNoRoomForTheEpochsIsWantedAgain() {
+        log.appendAsLeader(batch("a"), 3, Origin.CLIENT, NOW);
+        log.write();
+        leave(0);
+        Written.flush(log);
+        assertEquals(0, log.recoveryPoint());
+
+        assertTrue(log.wantsFlush(NOW));
+        disk.ills().sizeBytes(TEBIBYTE);
+        Written.flush(log);
+        assertEquals(1, log.recoveryPoint());
+        assertFalse(log.wantsFlush(NOW));
+    }
+
+    @Test
     void producersForgetWhatWasTakenBack() {
         append(log, from(1, 0, 0, "a"));
         append(log, Written.transactional(2, 0, 0, "open"));
