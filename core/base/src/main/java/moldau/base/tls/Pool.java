@@ -14,12 +14,12 @@ final class Pool {
         this.buffers = buffers;
     }
 
-    /// The buffer, made with that size if there is none.
+    /// The buffer. If there is none, it is made with that size, or for one record while memory is short.
     ByteBuffer orNew(int size) {
         if (bytes != null) return bytes;
-        lease = buffers.acquire(size);
-        // Where the budget is used up, the few bytes of a handshake or an alert must still pass.
-        bytes = lease == null ? ByteBuffer.allocate(size) : lease.bytes();
+        // The connection keeps this buffer while it waits for memory for a whole request.
+        lease = buffers.acquirePart(size);
+        bytes = lease == null ? ByteBuffer.allocate(Sealed.RECORD_BYTES) : lease.bytes();
         return bytes;
     }
 
