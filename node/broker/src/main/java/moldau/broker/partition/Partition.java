@@ -440,7 +440,10 @@ public final class Partition {
 
     /// `log-start-offset-checkpoint` has this start now.
     public void startCheckpointed(long offset) {
-        checkpointedStart = offset < log.tier().deletedBefore() ? offset : Long.MAX_VALUE;
+        boolean isBehind = offset < log.tier().deletedBefore();
+        checkpointedStart = isBehind ? offset : Long.MAX_VALUE;
+        // Retention may have raised the start meanwhile, and it asks for no checkpoint.
+        if (isBehind) shard.startRose(this);
         answerStartWaiters();
     }
 
