@@ -1,7 +1,6 @@
 package moldau.broker.api;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import moldau.base.Clock;
 import moldau.state.cluster.TopicNames;
 import moldau.wire.Uuid;
@@ -28,7 +27,7 @@ public final class FirstBatches {
 
     private final Clock clock;
     private final LinkedHashMap<Key, Long> refusedNanos = new LinkedHashMap<>();
-    private final LinkedHashSet<String> deletedTopics = new LinkedHashSet<>();
+    private final LinkedHashMap<String, Long> deletedNanos = new LinkedHashMap<>();
 
     public FirstBatches(Clock clock) {
         this.clock = clock;
@@ -36,17 +35,22 @@ public final class FirstBatches {
 
     /// Notes that the cluster has deleted a topic.
     public void deleted(String topic) {
-        synchronized (deletedTopics) {
-            deletedTopics.addLast(topic);
-            if (deletedTopics.size() > REMEMBERED_MAX) deletedTopics.removeFirst();
+        synchronized (deletedNanos) {
+            deletedNanos.putLast(topic, clock.nowNanos());
+            if (deletedNanos.size() > REMEMBERED_MAX) deletedNanos.pollFirstEntry();
         }
     }
 
     /// Whether a topic of this name existed before. Its producers go on counting in the new topic, and librdkafka's
     /// fail for good if they are refused for that.
     boolean isCreatedAgain(String topic) {
-        synchronized (deletedTopics) {
-            return deletedTopics.contains(topic);
+        return whenDeleted(topic) != null;
+    }
+
+    /// @return null if no topic of this name was deleted
+    private Long whenDeleted(String topic) {
+        synchronized (deletedNanos) {
+            return deletedNanos.get(topic);
         }
     }
 
@@ -61,9 +65,13 @@ public final class FirstBatches {
 
     /// Whether this producer's first batch was refused lately. Only to be asked if the log does not know the producer.
     boolean isAwaited(ProduceRequest.Topic topic, int partition, ProducerStamp stamp) {
+        Long refused;
         synchronized (refusedNanos) {
-            Long refused = refusedNanos.get(new Key(topic, partition, stamp));
-            return refused != null && clock.nowNanos() - refused < KEPT_NANOS;
+            refused = refusedNanos.get(new Key(topic, partition, stamp));
         }
+        if (refused == null || clock.nowNanos() - refused >= KEPT_NANOS) return false;
+        // A batch that was refused before its topic was deleted may have been written there, and then never comes.
+        Long deleted = whenDeleted(topic.name());
+        return deleted == null || refused - deleted >= 0;
     }
 }

@@ -40,6 +40,19 @@ class FirstBatchesTest {
         assertFalse(batches.isAwaited(ORDERS.withName("bills"), 3, stamp(9, 0, 16)));
     }
 
+    /// The refused batch was retried and written to the old topic, so its producer will never send it again.
+    @Test
+    void aRefusalDoesNotOutliveItsTopic() {
+        batches.refused(ORDERS, 0, stamp(9, 0, 0));
+        nowNanos++;
+        batches.deleted("orders");
+        nowNanos++;
+        batches.refused(ORDERS, 0, stamp(8, 0, 0));
+
+        assertFalse(batches.isAwaited(ORDERS, 0, stamp(9, 0, 16)));
+        assertTrue(batches.isAwaited(ORDERS, 0, stamp(8, 0, 16)));
+    }
+
     @Test
     void refusalsAreForgottenByAgeAndByNumber() {
         for (int id = 0; id <= FirstBatches.REMEMBERED_MAX; id++) batches.refused(ORDERS, 0, stamp(id, 0, 0));
