@@ -102,7 +102,7 @@ node_options() {
   between direct $((MEMORY_MB / 8)) 512 4096
   between least $((MEMORY_MB / 16)) 32 "$direct"
   between direct $(((spare - heap) * 2 / 3)) "$least" "$direct"
-  args+=("-XX:MaxDirectMemorySize=${direct}m")
+  [[ $GIVEN == *-XX:MaxDirectMemorySize=* ]] || args+=("-XX:MaxDirectMemorySize=${direct}m")
   # The JDK would keep a direct copy of the largest heap buffer that each thread has ever written.
   args+=(-Djdk.nio.maxCachedBufferSize=262144)
   # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.

@@ -78,6 +78,14 @@ class JvmOptionsTest {
         assertChosen("-Xmx256m -XX:MaxDirectMemorySize=96m", Map.of("KAFKA_HEAP_OPTS", "-Xmx256m -XX:MaxRAM=512m"));
     }
 
+    /// The command line would win over this variable.
+    @Test
+    void limitsInTheJvmsOwnVariableAreLeftAlone() throws Exception {
+        String chosen = run("server", Map.of("JAVA_TOOL_OPTIONS", "-Xmx300m -XX:MaxDirectMemorySize=70m"), PRINT);
+
+        assertFalse(chosen.contains("-Xmx") || chosen.contains("MaxDirectMemorySize"), chosen);
+    }
+
     @Test
     void aStarInAnOptionMatchesNoFile() throws Exception {
         write("-Xlog:gc.txt", "");
