@@ -120,9 +120,9 @@ class StreamCommandTest {
             Said said = say("stream", "reset", "again", "--yes");
 
             assertEquals(new Said(Exit.OK, """
-                    deletes topic again-counts-changelog
-                    deletes topic again-counts-repartition
-                    reads topic in from the start
+                    This will delete topic again-counts-changelog
+                    This will delete topic again-counts-repartition
+                    This will rewind topic in to its start
                     """, ""), said);
         }
         assertEquals(List.of("a=1", "a=1", "b=1", "b=1"), lab.read("out", 4).stream().sorted().toList());
