@@ -20,10 +20,12 @@ import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
+import moldau.client.engine.ReadingMember;
 import moldau.client.engine.consumer.AddedPartitions;
 import moldau.client.engine.consumer.CommittedOffsetLookup;
 import moldau.client.engine.consumer.ConsumerSettingsCheck;
@@ -262,6 +264,12 @@ public final class Consumer implements AutoCloseable {
     /// `group.instance.id`.
     public Optional<String> instanceId() {
         return Optional.ofNullable(member.instanceId());
+    }
+
+    /// Who this consumer is in its group now, for [Producer#sendOffsetsToTransaction].
+    public ConsumerGroupMetadata groupMetadata() {
+        return new ReadingMember(groupId, generation(), memberId(), instanceId(),
+                partitions -> new ReadingMember.Sources(leaders.clusterId(), commits.topicIds(partitions)));
     }
 
     /// The generation of the group in which this member commits; -1 if it is none.

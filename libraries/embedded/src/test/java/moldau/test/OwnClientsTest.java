@@ -30,6 +30,7 @@ import moldau.client.common.errors.UnknownTopicIdException;
 import moldau.client.common.serialization.ByteArraySerializer;
 import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.consumer.CommitFailedException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.KafkaConsumer;
@@ -141,6 +142,70 @@ class OwnClientsTest {
             assertEquals("new0", read(consumer, 1).getFirst().value());
             consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(1)));
             assertEquals(1, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTransactionDoesNotCommitOffsetsOfADeletedTopic(boolean hasSuccessor) throws Exception {
+        write(List.of("a", "b", "c"));
+        try (var consumer = consumer("classic"); var producer = producer("transactional.id", "x");
+                var admin = Admin.create(settings())) {
+            consumer.assign(List.of(JOBS));
+            read(consumer, 3);
+            ConsumerGroupMetadata member = consumer.groupMetadata();
+            producer.initTransactions();
+            producer.beginTransaction();
+            if (hasSuccessor) replaceTopic();
+            else admin.deleteTopics(List.of("jobs")).all().get();
+            var refusal = assertThrows(KafkaException.class,
+                    () -> producer.sendOffsetsToTransaction(Map.of(JOBS, new OffsetAndMetadata(3)), member));
+            assertInstanceOf(UnknownTopicIdException.class, refusal.getCause());
+            producer.abortTransaction();
+            if (!hasSuccessor) return;
+            assertNull(consumer.committed(Set.of(JOBS)).get(JOBS));
+            assertEquals("new0", read(consumer, 1).getFirst().value());
+            commitInTransaction(producer, member);
+            assertEquals(1, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+
+    private static void commitInTransaction(KafkaProducer<String, String> producer, ConsumerGroupMetadata member) {
+        producer.beginTransaction();
+        producer.sendOffsetsToTransaction(Map.of(JOBS, new OffsetAndMetadata(1)), member);
+        producer.commitTransaction();
+    }
+
+    @Test
+    void aTransactionInAnotherClusterCommitsOffsetsByName() {
+        write(List.of("a"));
+        try (var other = Moldau.start().createTopic("jobs", 1); var consumer = consumer("classic");
+                var producer = producer("transactional.id", "x", "bootstrap.servers", other.bootstrapServers());
+                var there = new KafkaConsumer<>(settings("group.id", "g", "bootstrap.servers",
+                        other.bootstrapServers()), new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(JOBS));
+            read(consumer, 1);
+            producer.initTransactions();
+            commitInTransaction(producer, consumer.groupMetadata());
+            assertEquals(1, there.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aTransactionOfAMemberThatHasLeftFailsToCommit(String protocol) {
+        write(List.of("a"));
+        try (var consumer = consumer(protocol); var producer = producer("transactional.id", "x")) {
+            consumer.subscribe(List.of("jobs"));
+            read(consumer, 1);
+            ConsumerGroupMetadata former = consumer.groupMetadata();
+            producer.initTransactions();
+            commitInTransaction(producer, former);
+            consumer.unsubscribe();
+            consumer.subscribe(List.of("jobs"));
+            write(List.of("b"));
+            read(consumer, 1);
+            assertThrows(CommitFailedException.class, () -> commitInTransaction(producer, former));
         }
     }
 

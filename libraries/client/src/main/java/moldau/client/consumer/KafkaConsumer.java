@@ -108,7 +108,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private ConsumerGroupMetadata whoAmI() {
-        return new ConsumerGroupMetadata(groupId, engine.generation(), engine.memberId(), engine.instanceId());
+        return engine.groupMetadata();
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class Leaders {
     private volatile List<MetadataResponse.Broker> brokers = List.of();
     private volatile Consumer<String> clusterListener = _ -> { };
     private volatile double drawnMs = Double.NaN;
+    private volatile String clusterId;
 
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
     /// @param leaders by partition; [#NOBODY] where there is none
@@ -75,6 +76,11 @@ public final class Leaders {
     /// @param listener hears the cluster's id with each answer, on the loop, before the answer is in the picture
     public void onCluster(Consumer<String> listener) {
         clusterListener = listener;
+    }
+
+    /// Null until a broker has named it.
+    public String clusterId() {
+        return clusterId;
     }
 
     /// Null if the broker names none, or is not known.
@@ -158,6 +164,7 @@ public final class Leaders {
             picture = picture.withoutBrokers();
             return;
         }
+        clusterId = answer.clusterId();
         clusterListener.accept(answer.clusterId());
         // Another is asked next: this one may be cut off from those who know.
         if (picture.isNewerThan(answer)) behind++;

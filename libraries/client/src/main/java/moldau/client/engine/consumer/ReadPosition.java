@@ -49,7 +49,7 @@ public final class ReadPosition {
     /// Whether the position came with an epoch from the program or the group, and no leader has confirmed it.
     private boolean isHearsay;
     /// Of the topic that the epochs are of; null until one is heard of.
-    private Uuid topicId;
+    private volatile Uuid topicId;
     /// Whether the position was reached by fetching from that topic, and not given by the program or the group since.
     private boolean isFetched;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
@@ -160,7 +160,7 @@ public final class ReadPosition {
             checkedEpoch = UNCHECKED;
             doubt = null;
         }
-        topicId = id;
+        if (!id.equals(topicId)) topicId = id;
         return isHearsay ? Math.max(leastEpoch, leaderEpoch) : leastEpoch;
     }
 

@@ -66,6 +66,8 @@ public final class RecordFetcher {
     private final String reset;
     private final TruncationCheck truncation;
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
+    /// A copy for other threads.
+    private volatile Map<TopicPartition, ReadPosition> assigned = Map.of();
     private final Map<Integer, FetchSession<WantedOffset>> sessions = new HashMap<>();
     private final Set<Integer> underWay = new HashSet<>();
     private final Records records = new Records();
@@ -107,6 +109,7 @@ public final class RecordFetcher {
             readings.put(each, reading);
             added.add(reading);
         }
+        assigned = new HashMap<>(readings);
         observer.assigned(assignment());
         return added;
     }
@@ -130,8 +133,9 @@ public final class RecordFetcher {
     }
 
     /// The id of the topic that a partition's offsets count the records of; [Uuid#ZERO] if it is not known.
+    /// Callable from any thread.
     Uuid topicIdOf(TopicPartition partition) {
-        ReadPosition reading = readings.get(partition);
+        ReadPosition reading = assigned.get(partition);
         return reading == null ? Uuid.ZERO : reading.topicId();
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.ReadingMember;
 
 /// What a [TransactionMachine] wants done, in the order in which it says so.
 sealed interface TransactionEffect {
@@ -67,8 +68,8 @@ sealed interface TransactionEffect {
 
     record AddGroup(String groupId) implements Question {}
 
-    record CommitOffsets(Call call, Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group)
-            implements Question {}
+    record CommitOffsets(Call call, Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group,
+            ReadingMember.Sources sources) implements Question {}
 
     record End(boolean isCommit) implements Question {}
 }

@@ -12,6 +12,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.errors.TransactionAbortedException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.ReadingMember;
 import moldau.client.engine.producer.TransactionEffect.AddGroup;
 import moldau.client.engine.producer.TransactionEffect.AddPartitions;
 import moldau.client.engine.producer.TransactionEffect.Ask;
@@ -119,7 +120,7 @@ final class TransactionMachine {
     Call sendOffsets(Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
         checkOpen(Call.Kind.OFFSETS.toString());
         var call = new Call(Call.Kind.OFFSETS);
-        offsets.addLast(new CommitOffsets(call, next, group));
+        offsets.addLast(new CommitOffsets(call, next, group, ReadingMember.sources(group, next.keySet())));
         return call;
     }
 

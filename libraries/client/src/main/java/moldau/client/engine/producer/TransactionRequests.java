@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.common.KafkaException;
+import moldau.client.common.errors.UnknownTopicIdException;
+import moldau.client.engine.ReadingMember.Sources;
 import moldau.client.engine.producer.TransactionEffect.AddGroup;
 import moldau.client.engine.producer.TransactionEffect.AddPartitions;
 import moldau.client.engine.producer.TransactionEffect.Ask;
@@ -20,6 +24,7 @@ import moldau.client.engine.producer.TransactionEffect.TakeOver;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.message.AddOffsetsToTxnRequest;
 import moldau.wire.message.AddOffsetsToTxnResponse;
@@ -31,6 +36,8 @@ import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.message.TxnOffsetCommitRequest;
@@ -49,6 +56,8 @@ final class TransactionRequests {
     /// Of EndTxn and TxnOffsetCommit alike: the last version of KIP-98's transactions, and the first of KIP-890's.
     private static final short SHARED_EPOCH_MAX = 4;
     private static final short OWN_EPOCH_MAX = 5;
+    /// TxnOffsetCommit with topic ids (KIP-1319), which only KIP-890's transactions may use.
+    private static final short TOPIC_IDS_MAX = 6;
 
     private final Links links;
     private final Leaders leaders;
@@ -77,8 +86,42 @@ final class TransactionRequests {
                 ? new Key(GROUP, offsets.group().groupId()) : new Key(TRANSACTION, id);
         return coordinator(key)
                 .thenCompose(at -> links.ask(at, request(ask), versionMax(ask)))
-                .thenApply(response -> read(response, key))
+                .thenCompose(response -> lacksTopic(ask, response) ? checkSources(ask, response, key)
+                        : CompletableFuture.completedFuture(read(response, key)))
                 .exceptionally(thrown -> failed(thrown, key));
+    }
+
+    private static boolean lacksTopic(Ask ask, Response response) {
+        if (!(ask.question() instanceof CommitOffsets offsets) || offsets.sources().topicIds().isEmpty()) return false;
+        short error = error((TxnOffsetCommitResponse) response);
+        return error == Errors.UNKNOWN_TOPIC_ID || error == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /// A coordinator that does not know a topic may be behind with its metadata, and is then asked again. Offsets of a
+    /// deleted topic are not sent again: by id they would never be taken, and by name they could reach its successor.
+    private CompletableFuture<CoordinatorAnswer> checkSources(Ask ask, Response refusal, Key key) {
+        var offsets = (CommitOffsets) ask.question();
+        Map<String, Uuid> ids = offsets.sources().topicIds();
+        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
+                .withTopics(ids.keySet().stream().sorted().map(MetadataRequest.Topic.DEFAULT::withName).toList());
+        return links.askSomebody(request, leaders.endpoints()).thenCompose(response -> {
+            var metadata = (MetadataResponse) response;
+            if (!Objects.equals(metadata.clusterId(), offsets.sources().clusterId())) {
+                // A program that copies between clusters may keep its offsets with the copies, under the same names.
+                var byName = new CommitOffsets(offsets.call(), offsets.offsets(), offsets.group(), Sources.UNKNOWN);
+                return ask(new Ask(byName, ask.producerId(), ask.producerEpoch(), ask.hasOwnEpoch(), ask.after()));
+            }
+            for (MetadataResponse.Topic each : metadata.topics()) {
+                boolean isReplaced = !each.topicId().isZero() && !each.topicId().equals(ids.get(each.name()));
+                if (isReplaced || each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) throw deleted(each.name());
+            }
+            return CompletableFuture.completedFuture(read(refusal, key));
+        });
+    }
+
+    private static KafkaException deleted(String topic) {
+        return new KafkaException("The topic " + topic + " that these offsets were read from no longer exists. Abort"
+                + " the transaction.", new UnknownTopicIdException("Topic " + topic + " was deleted"));
     }
 
     private CompletableFuture<Endpoint> coordinator(Key key) {
@@ -107,8 +150,14 @@ final class TransactionRequests {
         return switch (ask.question()) {
             case TakeOver _, NextEpoch _ -> INIT_MAX;
             case AddPartitions _, AddGroup _ -> ADD_MAX;
+            case CommitOffsets offsets when ask.hasOwnEpoch() && hasIds(offsets) -> TOPIC_IDS_MAX;
             case CommitOffsets _, End _ -> ask.hasOwnEpoch() ? OWN_EPOCH_MAX : SHARED_EPOCH_MAX;
         };
+    }
+
+    private static boolean hasIds(CommitOffsets offsets) {
+        Map<String, Uuid> ids = offsets.sources().topicIds();
+        return !ids.isEmpty() && offsets.offsets().keySet().stream().allMatch(each -> ids.containsKey(each.topic()));
     }
 
     private Request request(Ask ask) {
@@ -149,8 +198,8 @@ final class TransactionRequests {
                 .add(new TxnOffsetCommitRequest.Partition(partition.partition(), next.offset(),
                         next.leaderEpoch().orElse(-1), next.metadata())));
         var topics = new ArrayList<TxnOffsetCommitRequest.Topic>();
-        byTopic.forEach((topic, its) -> topics.add(
-                TxnOffsetCommitRequest.Topic.DEFAULT.withName(topic).withPartitions(its)));
+        byTopic.forEach((topic, its) -> topics.add(TxnOffsetCommitRequest.Topic.DEFAULT.withName(topic)
+                .withTopicId(offsets.sources().topicIds().getOrDefault(topic, Uuid.ZERO)).withPartitions(its)));
         return topics;
     }
 
@@ -187,9 +236,16 @@ final class TransactionRequests {
         return error;
     }
 
+    /// The version with topic ids has two more codes for a member that is out of date. Programs get the same exception
+    /// for these as in the older versions.
     private static short error(TxnOffsetCommitResponse answer) {
         for (var topic : answer.topics()) {
-            for (var row : topic.partitions()) if (row.errorCode() != Errors.NONE) return row.errorCode();
+            boolean wasById = !topic.topicId().isZero();
+            for (var row : topic.partitions()) {
+                short error = row.errorCode();
+                boolean isOutOfDate = error == Errors.STALE_MEMBER_EPOCH || error == Errors.GROUP_ID_NOT_FOUND;
+                if (error != Errors.NONE) return isOutOfDate && wasById ? Errors.ILLEGAL_GENERATION : error;
+            }
         }
         return Errors.NONE;
     }

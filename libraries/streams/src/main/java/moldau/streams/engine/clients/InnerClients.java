@@ -176,7 +176,7 @@ public final class InnerClients {
             var shape = new PolledRecords.Shaping();
             Consumer consumer = protocol == null ? Consumer.open(world, its.texts(), shape, List.of(), counters)
                     : Consumer.openAs(world, its.texts(), shape, protocol, counters);
-            return new PlainTaskConsumer(consumer, group, registry, counters);
+            return new PlainTaskConsumer(consumer, registry, counters);
         });
     }
 

@@ -17,9 +17,7 @@ import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.metrics.ClientRegistry;
 
 /// A plain consumer, on the loop of the instance.
-///
-/// @param group null if it is in none
-record PlainTaskConsumer(Consumer consumer, String group, ClientRegistry registry, ConsumerMetrics counters)
+record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMetrics counters)
         implements TaskConsumer {
     @Override
     public void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor) {
@@ -38,7 +36,7 @@ record PlainTaskConsumer(Consumer consumer, String group, ClientRegistry registr
 
     @Override
     public ConsumerGroupMetadata membership() {
-        return new ConsumerGroupMetadata(group, consumer.generation(), consumer.memberId(), consumer.instanceId());
+        return consumer.groupMetadata();
     }
 
     @Override
