@@ -210,6 +210,22 @@ class OwnClientsTest {
     }
 
     @Test
+    void aRewindInADeletedTopicSkipsNothingOfItsSuccessor() throws Exception {
+        write(List.of("a", "b", "c"));
+        try (var consumer = consumer("classic")) {
+            consumer.assign(List.of(JOBS));
+            read(consumer, 3);
+            consumer.pause(List.of(JOBS));
+            consumer.seek(JOBS, 2);
+            replaceTopic();
+            consumer.resume(List.of(JOBS));
+            assertEquals("new0", read(consumer, 1).getFirst().value());
+            consumer.seek(JOBS, 1);
+            assertEquals("new1", read(consumer, 1).getFirst().value());
+        }
+    }
+
+    @Test
     void aPausedPartitionMovesToTheSuccessorWithTheOthers() throws Exception {
         var paused = new TopicPartition("two", 1);
         var running = new TopicPartition("two", 0);

@@ -50,7 +50,7 @@ public final class ReadPosition {
     private boolean isHearsay;
     /// Of the topic that the epochs are of; null until one is heard of.
     private volatile Uuid topicId;
-    /// Whether the position was reached by fetching from that topic, and not given by the program or the group since.
+    /// Whether the position was reached by fetching from that topic, or by going back in what was fetched.
     private boolean isFetched;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
@@ -91,7 +91,10 @@ public final class ReadPosition {
     /// @param committedEpoch of the record before, as the group has it
     public void seek(long offset, int committedEpoch) {
         assert offset >= 0 : offset;
+        // A program that goes back to retry a record still means the topic that the record came from.
+        boolean isRewind = isFetched && offset > 0 && offset <= position;
         moveTo(offset);
+        isFetched = isRewind;
         damagedTimes = 0;
         leaderEpoch = Math.max(committedEpoch, NO_EPOCH);
         isHearsay = leaderEpoch != NO_EPOCH;
