@@ -269,7 +269,7 @@ public final class Consumer implements AutoCloseable {
     /// Who this consumer is in its group now, for [Producer#sendOffsetsToTransaction].
     public ConsumerGroupMetadata groupMetadata() {
         return new ReadingMember(groupId, generation(), memberId(), instanceId(),
-                partitions -> new ReadingMember.Sources(leaders.clusterId(), commits.topicIds(partitions)));
+                offsets -> new ReadingMember.Sources(leaders.clusterId(), commits.topicIds(offsets)));
     }
 
     /// The generation of the group in which this member commits; -1 if it is none.

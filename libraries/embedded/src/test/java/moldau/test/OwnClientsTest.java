@@ -226,6 +226,22 @@ class OwnClientsTest {
     }
 
     @Test
+    void lateOffsetsOfADeletedTopicDoNotSkipWhatIsUnreadInItsSuccessor() throws Exception {
+        write(IntStream.range(0, 9).mapToObj(i -> "old" + i).toList());
+        try (var consumer = consumer("classic")) {
+            consumer.assign(List.of(JOBS));
+            read(consumer, 9);
+            replaceTopic();
+            read(consumer, 6);
+            assertThrows(UnknownTopicIdException.class,
+                    () -> consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(9))));
+            consumer.seek(JOBS, 1);
+            consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(6)));
+            assertEquals(6, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
+        }
+    }
+
+    @Test
     void aPausedPartitionMovesToTheSuccessorWithTheOthers() throws Exception {
         var paused = new TopicPartition("two", 1);
         var running = new TopicPartition("two", 0);

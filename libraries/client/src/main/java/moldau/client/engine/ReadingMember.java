@@ -2,16 +2,16 @@ package moldau.client.engine;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.Uuid;
 
 /// The group metadata of one of our consumers. It also tells a producer which topics the consumer reads, so that the
 /// offsets of a transaction cannot reach a later topic of the same name.
 public final class ReadingMember extends ConsumerGroupMetadata {
-    private final Function<Set<TopicPartition>, Sources> sources;
+    private final Function<Map<TopicPartition, OffsetAndMetadata>, Sources> sources;
 
     /// The topics that offsets were read from.
     ///
@@ -23,13 +23,13 @@ public final class ReadingMember extends ConsumerGroupMetadata {
 
     /// @param sources is asked on any thread, and at each commit, because a program may keep this metadata for long
     public ReadingMember(String groupId, int generationId, String memberId, Optional<String> groupInstanceId,
-            Function<Set<TopicPartition>, Sources> sources) {
+            Function<Map<TopicPartition, OffsetAndMetadata>, Sources> sources) {
         super(groupId, generationId, memberId, groupInstanceId);
         this.sources = sources;
     }
 
-    /// The topics that a member reads now under the names of these partitions.
-    public static Sources sources(ConsumerGroupMetadata member, Set<TopicPartition> partitions) {
-        return member instanceof ReadingMember ours ? ours.sources.apply(partitions) : Sources.UNKNOWN;
+    /// The topics that a member has read these offsets from.
+    public static Sources sources(ConsumerGroupMetadata member, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return member instanceof ReadingMember ours ? ours.sources.apply(offsets) : Sources.UNKNOWN;
     }
 }

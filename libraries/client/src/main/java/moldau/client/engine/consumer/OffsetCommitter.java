@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -179,7 +178,7 @@ public final class OffsetCommitter {
             Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Consumer<RuntimeException> callback) {
         links.failure().check();
         CommitIdentity identity = member.identity();
-        var commit = new Commit(withEpochs(offsets), topicIds(offsets.keySet()), identity, deadlineMs, callback);
+        var commit = new Commit(withEpochs(offsets), topicIds(offsets), identity, deadlineMs, callback);
         if (!offsets.isEmpty() && identity.refusal() != Errors.NONE) {
             commit.failure = new Refused(identity.refusal(), "group " + context.groupId(),
                     identity == CommitIdentity.JOINING ? "the group is rebalancing; poll, then commit again"
@@ -195,10 +194,10 @@ public final class OffsetCommitter {
 
     /// A commit that names its topic by id cannot reach a later topic of the same name, whose first records the group
     /// would then skip. Callable from any thread.
-    public Map<String, Uuid> topicIds(Set<TopicPartition> partitions) {
+    public Map<String, Uuid> topicIds(Map<TopicPartition, OffsetAndMetadata> offsets) {
         var ids = new HashMap<String, Uuid>();
-        for (TopicPartition each : partitions) {
-            Uuid id = fetcher.topicIdOf(each);
+        for (TopicPartition each : offsets.keySet()) {
+            Uuid id = fetcher.topicIdOf(each, offsets.get(each).offset());
             // While only some partitions know of a new topic, the old id counts: the commit fails and skips nothing.
             if (!id.isZero() && (!ids.containsKey(each.topic()) || isGone(each.topic(), id))) ids.put(each.topic(), id);
         }

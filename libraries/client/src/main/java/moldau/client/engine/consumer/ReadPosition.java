@@ -52,6 +52,11 @@ public final class ReadPosition {
     private volatile Uuid topicId;
     /// Whether the position was reached by fetching from that topic, or by going back in what was fetched.
     private boolean isFetched;
+    /// The topic that had the name before, and how far it was read; null if the reading has known no other.
+    private Uuid formerTopicId;
+    private long formerPosition;
+    /// The highest of the positions that were given up in the present topic.
+    private long furthest;
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
     private long bytesRead;
@@ -109,6 +114,7 @@ public final class ReadPosition {
     }
 
     private void moveTo(long offset) {
+        furthest = Math.max(furthest, position);
         position = offset;
         isFetched = false;
         leaderEpoch = NO_EPOCH;
@@ -126,11 +132,6 @@ public final class ReadPosition {
         beginAt = timestamp;
     }
 
-    /// Has no position, and looks for none.
-    void forget() {
-        moveTo(NOWHERE);
-    }
-
     /// Looks for the committed offset.
     public void resume() {
         moveTo(NOWHERE);
@@ -140,6 +141,21 @@ public final class ReadPosition {
     /// The topic that is read; [Uuid#ZERO] if none was heard of, or brokers tell no ids.
     Uuid topicId() {
         return topicId == null ? Uuid.ZERO : topicId;
+    }
+
+    /// The topic that an offset of the program's counts the records of. A program that works on other threads may
+    /// still commit what it read from the former topic. That shows when the present topic was never read that far.
+    Uuid topicIdAt(long offset) {
+        boolean isFormer = formerTopicId != null && offset <= formerPosition && offset > Math.max(furthest, position);
+        return isFormer ? formerTopicId : topicId();
+    }
+
+    /// Gives up the position, because its topic was deleted. It looks for no other.
+    void leaveTopic() {
+        formerTopicId = topicId;
+        formerPosition = Math.max(furthest, position);
+        moveTo(NOWHERE);
+        furthest = 0;
     }
 
     /// A broker has answered a fetch from the position.

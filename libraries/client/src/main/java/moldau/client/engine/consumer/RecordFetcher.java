@@ -132,11 +132,11 @@ public final class RecordFetcher {
         return reading != null && reading.position() == offset ? reading.leaderEpoch : ReadPosition.NO_EPOCH;
     }
 
-    /// The id of the topic that a partition's offsets count the records of; [Uuid#ZERO] if it is not known.
+    /// The id of the topic that an offset counts the records of; [Uuid#ZERO] if it is not known.
     /// Callable from any thread.
-    Uuid topicIdOf(TopicPartition partition) {
+    Uuid topicIdOf(TopicPartition partition, long offset) {
         ReadPosition reading = assigned.get(partition);
-        return reading == null ? Uuid.ZERO : reading.topicId();
+        return reading == null ? Uuid.ZERO : reading.topicIdAt(offset);
     }
 
     /// Why the first partition that cannot be read cannot; empty if all can.
@@ -353,9 +353,9 @@ public final class RecordFetcher {
     private void beginAgain(ReadPosition reading) {
         LOG.warn("Topic {} was deleted and created again, so offset {} of {} no longer counts",
                 reading.partition.topic(), reading.position(), reading.partition);
+        reading.leaveTopic();
         if (!reset.equals("none")) reading.begin(Admin.EARLIEST);
         else if (hasGroup) reading.resume();
-        else reading.forget();
     }
 
     void askPicture(List<String> topics) {

@@ -120,7 +120,7 @@ final class TransactionMachine {
     Call sendOffsets(Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
         checkOpen(Call.Kind.OFFSETS.toString());
         var call = new Call(Call.Kind.OFFSETS);
-        offsets.addLast(new CommitOffsets(call, next, group, ReadingMember.sources(group, next.keySet())));
+        offsets.addLast(new CommitOffsets(call, next, group, ReadingMember.sources(group, next)));
         return call;
     }
 
