@@ -59,9 +59,7 @@ final class HttpEndpoints implements AutoCloseable {
         if (wanted.isEmpty()) return;
         URI address = address(HTTP, wanted, true);
         var clients = new NodeClients(node);
-        boolean hasCertificate = node.isBroker() && clients.guarded() != null
-                && clients.guarded().protocol() == SecurityProtocol.SASL_SSL;
-        if (isEncrypted(address) && !hasCertificate) {
+        if (isEncrypted(address) && !hasCertificate(node)) {
             throw open(wanted, address.getHost(), "needs a SASL_SSL listener: the console uses that listener's TLS"
                     + " certificate and authenticates its users");
         }
@@ -73,7 +71,13 @@ final class HttpEndpoints implements AutoCloseable {
                         + " cannot authenticate users without a SASL listener");
     }
 
-    /// A listener of the registry's own asks nobody who they are: it lets in no more than one for clients does.
+    private static boolean hasCertificate(NodeSettings node) {
+        Listener guarded = node.isBroker() ? new NodeClients(node).guarded() : null;
+        return guarded != null && guarded.protocol() == SecurityProtocol.SASL_SSL;
+    }
+
+    /// With https, the registry's own listener asks for passwords. With http it asks nobody who they are, so it may
+    /// let in no more than a listener for clients does.
     private static void checkRegistry(NodeSettings node) {
         try {
             NodeRegistry.foreign(node);
@@ -83,7 +87,13 @@ final class HttpEndpoints implements AutoCloseable {
         }
         String wanted = node.settings().get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
         if (wanted.isEmpty() || !node.isBroker()) return;
-        URI address = address(REGISTRY, wanted, false);
+        URI address = address(REGISTRY, wanted, true);
+        if (isEncrypted(address)) {
+            if (hasCertificate(node)) return;
+            throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, REGISTRY + "=" + wanted + " needs a SASL_SSL"
+                    + " listener: the registry uses that listener's TLS certificate and authenticates its users")
+                    .remedy("use the console's address", REGISTRY + "=");
+        }
         Listener open = new NodeClients(node).open();
         if (open != null && (isHere(address) || !isHere(open.at().host()))) return;
         throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, REGISTRY + "=" + wanted + " would give"
@@ -168,7 +178,7 @@ final class HttpEndpoints implements AutoCloseable {
         }
         String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
         if (isBroker && !forSchemas.isEmpty()) {
-            listenForSchemas(address(REGISTRY, forSchemas, false), anonymous(node, callers), registry, parts);
+            listenForSchemas(node, address(REGISTRY, forSchemas, true), callers, registry, parts);
         }
         return new HttpEndpoints(pages, parts);
     }
@@ -178,13 +188,24 @@ final class HttpEndpoints implements AutoCloseable {
         return new AnonymousCallers(callers, address -> new Cluster(() -> clients.ofAnybody(node, address), null));
     }
 
-    private static void listenForSchemas(URI address, AnonymousCallers anybody, NodeRegistry registry,
+    private static void listenForSchemas(Node node, URI address, Callers callers, NodeRegistry registry,
             List<AutoCloseable> parts) {
-        parts.add(anybody);
+        var clients = new NodeClients(node.settings());
+        RegistryRoutes.Door door;
+        if (isEncrypted(address)) {
+            var sessions = new Sessions((user, password, from) -> clients.ofUser(node, user, password, from),
+                    callers, _ -> new Routes());
+            parts.add(sessions);
+            door = call -> registry.as(sessions.caller(call));
+        } else {
+            AnonymousCallers anybody = anonymous(node, callers);
+            parts.add(anybody);
+            door = call -> anybody.registry(call, registry::as);
+        }
+        var place = new HttpListener.Place(address.getHost(), address.getPort() < 0 ? REGISTRY_PORT : address.getPort(),
+                false, isEncrypted(address) ? clients.certificate() : null);
         try {
-            HttpListener listener = HttpListener.start(address.getHost(),
-                    address.getPort() < 0 ? REGISTRY_PORT : address.getPort(), false,
-                    new RegistryRoutes(call -> anybody.registry(call, registry::as)).answerAlone());
+            HttpListener listener = HttpListener.start(place, new RegistryRoutes(door).answerAlone());
             parts.addFirst(listener);
             LOG.info("The schema registry is at {}", listener.address());
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package moldau.server;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.settings.Secret;
 import moldau.broker.Node;
@@ -70,6 +71,11 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     @Override
     public boolean has(int id) {
         return store != null && store.known().hasId(id);
+    }
+
+    @Override
+    public boolean has(UUID guid) {
+        return store != null && !store.known().withGuid(guid).isEmpty();
     }
 
     @Override

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,9 +17,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import moldau.client.Admin;
 import moldau.client.Consumer;
@@ -28,6 +32,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
+import moldau.registry.record.Decoded;
+import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
@@ -39,6 +45,7 @@ import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
 import moldau.registry.store.Subjects;
 import moldau.wire.Errors;
+import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -180,7 +187,7 @@ class RegistryTest {
         assertEquals("['a/b c','twin']", ask("GET /schemas/ids/" + id + "/subjects"));
         int next = register("twin", second, "");
         String wider = schema(record("Life", "{'name':'b','type':'int'}"), "");
-        assertEquals("409", ask("POST /subjects/twin/versions", wider));
+        assertEquals("40901", ask("POST /subjects/twin/versions", wider));
         assertEquals("{'is_compatible':false}", ask("POST /compatibility/subjects/twin/versions/latest", wider));
         assertEquals("40403", ask("POST /subjects/twin", wider));
         assertTrue(ask("POST /apis/ccompat/v7/subjects/twin", schema(second, "")).contains("'version':2,'id':" + next));
@@ -221,7 +228,67 @@ class RegistryTest {
         int id = register("normal", "{'type':'string','title':'t'}", ",'schemaType':'JSON'");
         String reordered = schema("{'title':'t','type':'string'}", ",'schemaType':'JSON'");
         assertEquals("40403", ask("POST /subjects/normal", reordered));
-        assertEquals("{'id':" + id + "}", ask("POST /subjects/normal/versions?normalize=true", reordered));
+        assertEquals("{'id':" + id + ",'version':1,'guid':'" + guid("normal") + "'}",
+                ask("POST /subjects/normal/versions?normalize=true", reordered));
+    }
+
+    private static JsonFields latest(String subject) {
+        return JsonFields.read(http.ask(new RestRequest("GET", "/subjects/" + subject + "/versions/latest", _ -> null,
+                "")).body());
+    }
+
+    private static UUID guid(String subject) {
+        return UUID.fromString(latest(subject).text("guid"));
+    }
+
+    @Test
+    void aHeaderNamesASchemaByItsGuid() throws Exception {
+        long before = System.currentTimeMillis();
+        int id = register("marked-value", "syntax='proto3'; message A {} message B { int32 b = 1; }",
+                ",'schemaType':'PROTOBUF'");
+        UUID guid = guid("marked-value");
+        assertTrue(((BigDecimal) latest("marked-value").all().get("ts")).longValue() >= before);
+        assertEquals(false, latest("marked-value").all().get("deleted"));
+        assertEquals("[{'context':'.','id':" + id + "}]", ask("GET /schemas/guids/" + guid + "/ids"));
+        assertEquals("40403", ask("GET /schemas/guids/" + new UUID(1, 2)));
+        assertEquals("40403", ask("GET /schemas/guids/none"));
+
+        byte[] value = {8, 5};
+        Decoded decoded = new RecordDecoder(new RegistryClient(http)).value(new Received("marked", 0, 0, 0, false,
+                null, value, List.of(mark(guid)), 0));
+        assertEquals("{\"b\":5}", assertInstanceOf(Decoded.Text.class, decoded).text());
+        admin.createTopic(new Admin.NewTopic("marked", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
+        Function<UUID, Event> event = named -> new Event("marked", Event.ANY, Event.NOW, null, value,
+                List.of(mark(named)));
+        assertEquals(0, producer.send(event.apply(guid)).get().offset());
+        assertTrue(assertThrows(ExecutionException.class, () -> producer.send(event.apply(new UUID(1, 2))).get())
+                .getMessage().contains(new UUID(1, 2) + ", which is not in the registry"));
+    }
+
+    /// Names the second message of a Protobuf schema.
+    private static Header mark(UUID guid) {
+        return new Header("__value_schema_id", ByteBuffer.allocate(19).put((byte) 1)
+                .putLong(guid.getMostSignificantBits()).putLong(guid.getLeastSignificantBits())
+                .put(new byte[] {2, 2}).flip());
+    }
+
+    @Test
+    void metadataAliasesAndModesOfAContext() {
+        String stage = ",'metadata':{'properties':{'stage':'%s','team':'a'}}";
+        register(":.more:a", "'int'", stage.formatted("old"));
+        register(":.more:a", "'long'", stage.formatted("new"));
+        assertTrue(ask("GET /subjects/:.more:a/metadata?key=team&value=a&key=stage&value=old").contains("'version':1"));
+        assertTrue(ask("GET /subjects/:.more:a/metadata?key=team&value=a").contains("'version':2"));
+        assertEquals("40403", ask("GET /subjects/:.more:a/metadata?key=team&value=b"));
+        assertEquals("['.more']", ask("GET /contexts?contextPrefix=.mo"));
+        ask("PUT /config/:.more:b", "{'alias':'a'}");
+        assertTrue(ask("GET /schemas?subjectPrefix=:.more:&aliases=true").contains("'aliases':[':.more:b']"));
+        ask("PUT /mode/:.more:", "{'mode':'READONLY'}");
+        ask("PUT /mode/:.more:a", "{'mode':'READONLY'}");
+        assertEquals("{'mode':'READONLY'}", ask("DELETE /mode/:.more:?recursive=true"));
+        assertEquals("40409", ask("GET /mode/:.more:a"));
+        assertTrue(ask("GET /v1/metadata/id").contains("'kafka-cluster':'" + server.node().clusterId() + "'"));
+        assertTrue(ask("GET /v1/metadata/version").startsWith("{'version':"));
     }
 
     @Test

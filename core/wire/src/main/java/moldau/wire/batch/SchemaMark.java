@@ -2,20 +2,25 @@ package moldau.wire.batch;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 
 /// How a key or a value names its schema: it begins with a zero and the id in four bytes. Apicurio's serializers may
-/// take eight, or a header instead.
+/// take eight, or a header instead. Confluent's may write a header that has a one and the schema's GUID.
 public enum SchemaMark {
     KEY("key"), VALUE("value");
 
     /// No schema has this id.
     public static final int NONE = 0;
 
+    private static final byte GUID_FOLLOWS = 1;
+
     private final String word;
+    private final String confluentHeader;
     private final List<String> headerNames;
 
     SchemaMark(String word) {
         this.word = word;
+        this.confluentHeader = "__" + word + "_schema_id";
         this.headerNames = List.of("apicurio." + word + ".globalId", "apicurio." + word + ".contentId");
     }
 
@@ -36,6 +41,24 @@ public enum SchemaMark {
         if (bytes.remaining() < 1 + Integer.BYTES || bytes.get() != 0) return NONE;
         int id = bytes.getInt();
         return id(id == 0 && bytes.remaining() >= Integer.BYTES ? bytes.getInt() : id);
+    }
+
+    /// What Confluent's serializer put into a header instead of before the payload.
+    ///
+    /// @return a view of its own; null if there is no such header
+    public ByteBuffer inHeader(List<Header> headers) {
+        for (Header each : headers.reversed()) {
+            if (each.key().equals(confluentHeader)) return each.value() == null ? null : each.value().duplicate();
+        }
+        return null;
+    }
+
+    /// @param header from [#inHeader]; it is moved behind the GUID
+    /// @return null if it has none
+    public static UUID guid(ByteBuffer header) {
+        if (header.remaining() < 1 + 2 * Long.BYTES || header.get(header.position()) != GUID_FOLLOWS) return null;
+        header.get();
+        return new UUID(header.getLong(), header.getLong());
     }
 
     private static int id(long number) {

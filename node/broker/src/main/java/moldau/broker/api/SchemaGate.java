@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
@@ -118,10 +119,13 @@ final class SchemaGate {
         for (SchemaMark each : required) {
             ByteBuffer bytes = each == SchemaMark.KEY ? records.key() : records.value();
             if (bytes == null) continue;
-            int id = each.read(bytes, headers);
-            if (id != SchemaMark.NONE && ids.has(id)) continue;
-            return "its " + each + (id == SchemaMark.NONE ? " has no schema id" : " has the schema id " + id
-                    + ", which is not in the registry") + " (" + TopicSettings.MOLDAU_SCHEMA_REQUIRED.key() + ")";
+            ByteBuffer header = each.inHeader(headers);
+            UUID guid = header == null ? null : SchemaMark.guid(header);
+            int id = guid != null ? SchemaMark.NONE : each.read(header == null ? bytes : header, headers);
+            if (guid != null ? ids.has(guid) : id != SchemaMark.NONE && ids.has(id)) continue;
+            String named = guid == null && id == SchemaMark.NONE ? "no schema id"
+                    : "the schema id " + (guid == null ? id : guid) + ", which is not in the registry";
+            return "its " + each + " has " + named + " (" + TopicSettings.MOLDAU_SCHEMA_REQUIRED.key() + ")";
         }
         return null;
     }

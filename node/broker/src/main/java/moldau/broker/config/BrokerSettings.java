@@ -235,8 +235,9 @@ public final class BrokerSettings {
                             + "who reaches it can read the names of topics and groups."));
     public static final Setting<String> MOLDAU_REGISTRY_LISTENERS =
             TABLE.add(ofString("moldau.registry.listeners", "").internal()
-                    .note("Another address for the schema registry only, such as `http://0.0.0.0:8081`. Anyone who "
-                            + "reaches it has the permissions of an unauthenticated client."));
+                    .note("Another address for the schema registry only, such as `http://0.0.0.0:8081`. With `http`, "
+                            + "anyone who reaches it has the permissions of an unauthenticated client. With `https`, "
+                            + "it uses the certificate and the users of the `SASL_SSL` listener."));
     public static final Setting<Secret> MOLDAU_CONSOLE_REGISTRY_URL =
             TABLE.add(ofPassword("moldau.console.registry.url").internal()
                     .note("URL of another schema registry that the web console uses to decode records."));

@@ -5,10 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import moldau.console.http.Call;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
+import moldau.registry.json.PlainJson;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RestRequest;
 import moldau.registry.rest.RestResponse;
@@ -20,6 +23,12 @@ public final class RegistryRoutes {
     /// but fail on the console's redirect to its login page.
     private static final List<String> ROOTS = List.of("/subjects", "/schemas", "/config", "/mode", "/compatibility",
             "/contexts", "/apis", "/v1", "/associations", "/dek-registry", "/exporters", "/catalog");
+    /// These limits bound the heap that requests take together. Reads have their own, so that they go on while
+    /// changes wait for the leader of the topic.
+    private static final int READS_AT_ONCE = 32;
+    private static final int BODY_BYTES_AT_ONCE = 4 * Call.BODY_BYTES_MAX;
+    private static final int BODY_BYTES_LEAST = 32 << 10;
+    private static final int WAIT_SECONDS = 20;
 
     /// The registry as whoever asks may use it.
     @FunctionalInterface
@@ -29,6 +38,8 @@ public final class RegistryRoutes {
     }
 
     private final Door door;
+    private final Semaphore reads = new Semaphore(READS_AT_ONCE, true);
+    private final Semaphore bodyBytes = new Semaphore(BODY_BYTES_AT_ONCE, true);
 
     public RegistryRoutes(Door door) {
         this.door = door;
@@ -63,23 +74,44 @@ public final class RegistryRoutes {
     }
 
     private void answer(Call call) throws IOException, InterruptedException {
-        RestResponse response;
         try {
-            var request = new RestRequest(call.method(), call.target(), call::header, text(call.body()));
-            response = door.enter(call).ask(request);
+            // Only a caller who is let in can hold memory, however slowly the request is sent.
+            Registry registry = door.enter(call);
+            boolean hasBody = call.method().equals("POST") || call.method().equals("PUT");
+            Semaphore room = hasBody ? bodyBytes : reads;
+            int share = !hasBody ? 1 : call.length() < 0 ? Call.BODY_BYTES_MAX
+                    : Math.clamp(call.length(), BODY_BYTES_LEAST, Call.BODY_BYTES_MAX);
+            if (!room.tryAcquire(share, WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new Refusal(503, "the registry is handling too many requests; try again");
+            }
+            try {
+                if (!hasBody) call.drain();
+                String body = hasBody ? text(call.body()) : "";
+                send(call, registry.ask(new RestRequest(call.method(), call.target(), call::header, body)));
+            } finally {
+                room.release(share);
+            }
         } catch (Refusal e) {
             if (e.status() == 413) call.with("Connection", "close");
+            else call.drain();
             int code = switch (e.status()) {
                 case 401 -> RegistryError.NOT_LOGGED_IN;
                 case 413 -> RegistryError.TOO_LARGE;
                 default -> e.status();
             };
-            response = RestResponse.of(new RegistryError(code, e.getMessage()));
+            send(call, RestResponse.of(new RegistryError(code, e.getMessage())));
         }
+    }
+
+    private static void send(Call call, RestResponse response) throws IOException {
         if (response.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
         response.headers().forEach(call::with);
-        call.with("Cache-Control", "no-store")
-                .send(response.status(), response.type(), response.body().getBytes(StandardCharsets.UTF_8));
+        if (response.items() != null) {
+            call.json(response.type(), json -> PlainJson.write(json, response.items()));
+        } else {
+            call.with("Cache-Control", "no-store")
+                    .send(response.status(), response.type(), response.body().getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private static String text(byte[] body) {

@@ -22,9 +22,8 @@ final class SubjectApi {
     }
 
     private void all(Call call) throws IOException {
-        List<Map<String, Object>> subjects = cluster.schemas().latest(false).stream()
-                .map(each -> PlainJson.object("name", each.subject(), "version", each.version(),
-                        "type", each.definition().type())).toList();
+        List<Map<String, Object>> subjects = cluster.schemas().latest(false, each -> PlainJson.object(
+                "name", each.subject(), "version", each.version(), "type", each.definition().type()));
         call.json(json -> PlainJson.write(json, Map.of("subjects", subjects)));
     }
 

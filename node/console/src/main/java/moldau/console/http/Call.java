@@ -25,7 +25,7 @@ public final class Call {
     }
 
     /// Larger requests are refused.
-    static final int BODY_BYTES_MAX = 1 << 20;
+    public static final int BODY_BYTES_MAX = 1 << 20;
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Request request;
@@ -136,6 +136,11 @@ public final class Call {
         return Request.getRemoteAddr(request);
     }
 
+    /// The length of the body in bytes; -1 if the request does not say.
+    public long length() {
+        return request.getLength();
+    }
+
     /// All that was sent, up to a limit.
     public byte[] body() throws IOException {
         if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
@@ -148,9 +153,9 @@ public final class Call {
 
     /// Reads what nobody wanted, up to the same limit: with some of it left the connection would end, and with it
     /// what the page asks next.
-    void drain() throws IOException {
+    public void drain() throws IOException {
         try (var in = Content.Source.asInputStream(request)) {
-            in.readNBytes(BODY_BYTES_MAX);
+            in.skip(BODY_BYTES_MAX);
         }
     }
 
@@ -159,7 +164,12 @@ public final class Call {
     }
 
     public void json(Body body) throws IOException {
-        head(200, "application/json").put(HttpHeader.CACHE_CONTROL, "no-store");
+        json("application/json", body);
+    }
+
+    /// Sends the body while it is written.
+    public void json(String type, Body body) throws IOException {
+        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store");
         try (OutputStream out = Response.asBufferedOutputStream(request, response);
                 JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             body.write(json);

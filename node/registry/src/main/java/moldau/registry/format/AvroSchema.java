@@ -112,6 +112,11 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean hasField(String name) {
+        return schema.getType() == Schema.Type.RECORD && schema.getField(name) != null;
+    }
+
+    @Override
     public Object decode(ByteBuffer payload) {
         return AvroReading.read(schema, payload);
     }

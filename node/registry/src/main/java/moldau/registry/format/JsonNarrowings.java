@@ -58,13 +58,17 @@ final class JsonNarrowings {
 
     /// Those that are being compared: who comes to them again has gone round a circle and found nothing.
     private final Pairs open = new Pairs();
+    private final boolean isLenient;
     private List<String> found = new ArrayList<>();
     private int depth;
 
-    private JsonNarrowings() {}
+    private JsonNarrowings(boolean isLenient) {
+        this.isLenient = isLenient;
+    }
 
-    static List<String> of(Object reader, Object writer) {
-        var narrowings = new JsonNarrowings();
+    /// @param isLenient whether the writer is trusted to send no property that its schema does not name
+    static List<String> of(Object reader, Object writer, boolean isLenient) {
+        var narrowings = new JsonNarrowings(isLenient);
         try {
             return JsonEffort.bounded(0, () -> {
                 narrowings.compare(reader, writer, "#");
@@ -348,7 +352,7 @@ final class JsonNarrowings {
         for (Object each : reader.property(name)) {
             if (!isOpen) {
                 compare(each, written.size() == 1 ? written.getFirst() : Map.of("allOf", written), path);
-            } else if (!allows(() -> compare(each, true, path))) {
+            } else if (!isLenient && !allows(() -> compare(each, true, path))) {
                 found.add(path + ": the writer allows any value for this property, because its additionalProperties is"
                         + " not false");
             }

@@ -144,7 +144,17 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public List<String> whyUnreadable(ParsedSchema writer) {
-        return JsonNarrowings.of(documents.root(), ((JsonSchema) writer).documents.root());
+        return whyUnreadable(writer, false);
+    }
+
+    @Override
+    public List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
+        return JsonNarrowings.of(documents.root(), ((JsonSchema) writer).documents.root(), isLenient);
+    }
+
+    @Override
+    public boolean hasField(String name) {
+        return JsonKeywords.of(tree).map("properties").containsKey(name);
     }
 
     @Override

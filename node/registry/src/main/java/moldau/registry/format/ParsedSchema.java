@@ -46,6 +46,14 @@ public interface ParsedSchema {
     /// @param writer of the same type
     List<String> whyUnreadable(ParsedSchema writer);
 
+    /// @param isLenient whether a JSON writer is trusted to send no property that its schema does not name
+    default List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
+        return whyUnreadable(writer);
+    }
+
+    /// Whether its outermost record, object or messages have a field of this name.
+    boolean hasField(String name);
+
     /// Whether all of it is one string of Avro, as keys often are: people write that without quotes.
     default boolean isString() {
         return false;

@@ -99,6 +99,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean hasField(String name) {
+        return file.getMessageTypes().stream().anyMatch(each -> each.findFieldByName(name) != null);
+    }
+
+    @Override
     public Object decode(ByteBuffer payload) {
         try {
             Descriptor named = named(payload);

@@ -6,7 +6,7 @@ import moldau.registry.rule.RegistryError;
 public sealed interface Decoded {
     /// @param text JSON, or the string that a schema of one string stands for
     /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR` or `MSGPACK`
-    /// @param id of its schema; 0 for none
+    /// @param id of its schema; 0 for none, and if the record names a GUID
     /// @param isStructure whether it is an object or a list
     /// @param searched what conditions look at: the text without the names of the branches of Avro's unions
     record Text(String text, String format, int id, boolean isStructure, String searched) implements Decoded {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.function.Function;
 import moldau.client.Received;
 import moldau.registry.format.NamedBranch;
@@ -25,7 +26,13 @@ public final class RecordDecoder {
     /// What was not to be had is asked for again after this.
     private static final Duration DOUBT = Duration.ofSeconds(10);
 
-    private record Named(String subject, int id) {}
+    /// @param guid null if the record names an id
+    private record Named(String subject, int id, UUID guid) {
+        @Override
+        public String toString() {
+            return guid == null ? Integer.toString(id) : guid.toString();
+        }
+    }
 
     /// @param schema null if it failed
     private record Found(ParsedSchema schema, String type, Decoded failure, long atNanos) {
@@ -76,9 +83,16 @@ public final class RecordDecoder {
     private Decoded decode(Received record, byte[] bytes, SchemaMark part) {
         if (bytes == null) return null;
         ByteBuffer payload = ByteBuffer.wrap(bytes);
-        int id = part.read(payload, record.headers());
-        if (id == SchemaMark.NONE) return PackedJson.recognize(bytes);
-        Found found = find(new Named(part.subject(record.topic()), id));
+        ByteBuffer header = part.inHeader(record.headers());
+        UUID guid = header == null ? null : SchemaMark.guid(header);
+        int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
+        if (guid == null && id == SchemaMark.NONE) return PackedJson.recognize(bytes);
+        // The rest of the header is the beginning of the payload: the indexes of a Protobuf message.
+        if (header != null && header.hasRemaining()) {
+            payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
+        }
+        var named = new Named(part.subject(record.topic()), id, guid);
+        Found found = find(named);
         if (found.schema == null) return found.failure;
         try {
             Object value = found.schema.decode(payload);
@@ -86,7 +100,7 @@ public final class RecordDecoder {
             return new Decoded.Text(text, found.type, id, value instanceof Map || value instanceof List,
                     NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text);
         } catch (IllegalArgumentException e) {
-            return new Decoded.Undecodable("the data does not match schema " + id + ": " + e.getMessage());
+            return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
         }
     }
 
@@ -95,7 +109,8 @@ public final class RecordDecoder {
         if (found != null && found.holds()) return found;
         if (silence != null && silence.holds()) return silence;
         try {
-            SchemaDefinition definition = registry.byId(named.id, named.subject);
+            SchemaDefinition definition = named.guid == null ? registry.byId(named.id, named.subject)
+                    : registry.byGuid(named.guid);
             found = new Found(registry.parse(definition, SubjectNames.USUAL_CONTEXT), definition.type(), null, 0);
         } catch (RegistryError e) {
             boolean isOfSchema = e.status() == RegistryError.NO_PATH || e.code() == RegistryError.INVALID_SCHEMA;

@@ -16,6 +16,7 @@ public final class LocalRegistry implements Registry {
     static {
         SubjectsApi.answerOn(ROUTES);
         SubjectSettingsApi.answerOn(ROUTES);
+        MetadataApi.answerOn(ROUTES);
         ApicurioApi.answerOn(ROUTES);
     }
 

@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.JsonFields;
@@ -31,8 +32,14 @@ public final class RegistryClient {
 
     /// The latest version of each subject.
     public List<SubjectVersion> latest(boolean withDeleted) {
+        return latest(withDeleted, Function.identity());
+    }
+
+    /// @param kept takes what is needed of each version, so that not all schemas are in memory at once
+    public <T> List<T> latest(boolean withDeleted, Function<SubjectVersion, T> kept) {
         return ask("GET", "/schemas?latestOnly=true&subjectPrefix=" + encoded(SubjectNames.ANY_CONTEXT) + "&deleted="
-                + withDeleted, null, answer -> list(answer, each -> SubjectVersion.of(JsonFields.of(each))));
+                + withDeleted, null,
+                answer -> list(answer, each -> kept.apply(SubjectVersion.of(JsonFields.of(each)))));
     }
 
     public List<Integer> versions(String subject, boolean withDeleted) {
@@ -56,6 +63,10 @@ public final class RegistryClient {
             if (e.status() != RegistryError.NO_PATH || subject.isEmpty()) throw e;
             return byId(id, "");
         }
+    }
+
+    public SchemaDefinition byGuid(UUID guid) {
+        return ask("GET", "/schemas/guids/" + guid, null, answer -> SchemaDefinition.of(JsonFields.of(answer)));
     }
 
     /// With all that it refers to.
@@ -139,7 +150,7 @@ public final class RegistryClient {
         RestResponse response = registry.ask(new RestRequest(method, target, _ -> null,
                 body == null ? "" : PlainJson.write(body)));
         try {
-            if (response.status() == 200) return reading.apply(PlainJson.read(response.body()));
+            if (response.status() == 200) return reading.apply(response.parsed());
             JsonFields error = JsonFields.read(response.body());
             throw new RegistryError(error.number("error_code"), error.text("message"));
         } catch (IllegalArgumentException | ClassCastException e) {

@@ -33,7 +33,7 @@ final class RestCall {
     final List<String> path = new ArrayList<>();
     private final SchemaStore store;
     private final SchemaCache cache;
-    private final Map<String, String> query = new HashMap<>();
+    private final Map<String, List<String>> query = new HashMap<>();
     /// That which the path begins with, or the usual one.
     private String context = SubjectNames.USUAL_CONTEXT;
     private Subjects subjects;
@@ -49,7 +49,8 @@ final class RestCall {
         for (String each : halves[0].split("/")) if (!each.isEmpty()) path.add(decoded(each.replace("+", "%2B")));
         for (String each : halves.length < 2 ? new String[0] : halves[1].split("&")) {
             String[] pair = each.split("=", 2);
-            query.putIfAbsent(decoded(pair[0]), pair.length < 2 ? "" : decoded(pair[1]));
+            query.computeIfAbsent(decoded(pair[0]), _ -> new ArrayList<>())
+                    .add(pair.length < 2 ? "" : decoded(pair[1]));
         }
         if (path.size() > 3 && path.subList(0, 2).equals(List.of("apis", "ccompat"))) path.subList(0, 3).clear();
         if (path.size() > 2 && path.getFirst().equals("contexts")) {
@@ -94,7 +95,16 @@ final class RestCall {
     }
 
     String query(String name, String otherwise) {
-        return query.getOrDefault(name, otherwise);
+        return query.containsKey(name) ? query.get(name).getFirst() : otherwise;
+    }
+
+    /// All values of a parameter that may be repeated.
+    List<String> queries(String name) {
+        return query.getOrDefault(name, List.of());
+    }
+
+    String clusterId() {
+        return store.clusterId();
     }
 
     boolean flag(String name) {
@@ -132,6 +142,13 @@ final class RestCall {
         return subject;
     }
 
+    /// As [#subject], for a request that brings a schema to register or to look up.
+    String subjectOfSent(String name) {
+        String subject = SubjectSettings.unaliased(subjects(), qualified(name));
+        rights.checkUse(subjects(), subject);
+        return subject;
+    }
+
     /// @param number or `latest`
     SubjectVersion version(String subject, String number, boolean withDeleted) {
         boolean isLatest = isLatest(number);
@@ -163,9 +180,18 @@ final class RestCall {
                     .filter(all -> all.stream().anyMatch(each -> SubjectNames.bare(each.subject()).equals(subject)))
                     .findFirst().orElse(found);
         }
-        if (found.isEmpty()) throw new RegistryError(RegistryError.NO_SCHEMA, "schema " + text + " was not found");
+        return readable(found, text);
+    }
+
+    /// The versions that have a GUID and that the caller may read.
+    List<SubjectVersion> withGuid(String text) {
+        return readable(subjects().withGuid(SubjectVersion.guidOrNull(text)), text);
+    }
+
+    private List<SubjectVersion> readable(List<SubjectVersion> found, String name) {
+        if (found.isEmpty()) throw new RegistryError(RegistryError.NO_SCHEMA, "schema " + name + " was not found");
         List<SubjectVersion> readable = rights.readable(subjects(), found, SubjectVersion::subject);
-        if (readable.isEmpty()) throw SubjectRights.forbidden("read schema " + id, "read");
+        if (readable.isEmpty()) throw SubjectRights.forbidden("read schema " + name, "read");
         return readable;
     }
 
@@ -176,7 +202,7 @@ final class RestCall {
     Candidate candidate(String subject, SchemaDefinition sent, boolean normalize) {
         // What a schema refers to can be read by whoever reads the schema.
         for (SchemaDefinition.Use each : sent.references()) {
-            rights.checkRead(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
+            rights.checkUse(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
         }
         return new Candidate(subjects(), cache, subject, sent, normalize);
     }
@@ -187,8 +213,13 @@ final class RestCall {
             SubjectVersion existing = existing(subject, sent, normalize);
             if (existing != null) return existing;
         }
-        rights.checkRegister(subject, id != Candidate.NEXT);
-        return change(_ -> candidate(subject, sent, normalize).register(id, version));
+        rights.checkRegister(subjects(), subject, sent, id != Candidate.NEXT);
+        return change(now -> {
+            Ruling<SubjectVersion> ruling = candidate(subject, sent, normalize).register(id, version);
+            // The right to change an imported file depends on the subjects, which may have changed meanwhile.
+            if (!ruling.records().isEmpty()) rights.checkRegister(now, subject, sent, id != Candidate.NEXT);
+            return ruling;
+        });
     }
 
     private SubjectVersion existing(String subject, SchemaDefinition sent, boolean normalize) {

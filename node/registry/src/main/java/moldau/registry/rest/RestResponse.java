@@ -1,15 +1,25 @@
 package moldau.registry.rest;
 
+import java.util.AbstractList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rule.RegistryError;
 
 /// An answer of HTTP.
 ///
 /// @param headers beside the type
-public record RestResponse(int status, String type, Map<String, String> headers, String body) {
+/// @param text null if the body is a list
+/// @param items of a body that is a JSON list; null for a text. Such a list can hold all schemas, so it is written
+///        item by item.
+public record RestResponse(int status, String type, Map<String, String> headers, String text, List<?> items) {
     static final String CONFLUENT = "application/vnd.schemaregistry.v1+json";
     static final String JSON = "application/json";
+
+    public RestResponse(int status, String type, Map<String, String> headers, String body) {
+        this(status, type, headers, body, null);
+    }
 
     public static RestResponse of(RegistryError error) {
         return new RestResponse(error.status(), CONFLUENT, Map.of(),
@@ -20,7 +30,37 @@ public record RestResponse(int status, String type, Map<String, String> headers,
         return new RestResponse(200, CONFLUENT, Map.of(), body);
     }
 
+    static RestResponse json(Object value) {
+        return value instanceof List<?> items ? new RestResponse(200, CONFLUENT, Map.of(), null, items)
+                : text(PlainJson.write(value));
+    }
+
     RestResponse as(String other) {
-        return new RestResponse(status, other, headers, body);
+        return new RestResponse(status, other, headers, text, items);
+    }
+
+    /// The whole body at once.
+    public String body() {
+        return items == null ? text : PlainJson.write(items);
+    }
+
+    /// The body as a client would parse it. The items of a list are made only when they are looked at.
+    Object parsed() {
+        return items == null ? PlainJson.read(text) : lazily(items, each -> PlainJson.read(PlainJson.write(each)));
+    }
+
+    /// A view that keeps none of the items that it makes.
+    static <T> List<Object> lazily(List<T> all, Function<T, Object> item) {
+        return new AbstractList<>() {
+            @Override
+            public Object get(int index) {
+                return item.apply(all.get(index));
+            }
+
+            @Override
+            public int size() {
+                return all.size();
+            }
+        };
     }
 }

@@ -3,7 +3,6 @@ package moldau.registry.rest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import moldau.registry.json.PlainJson;
 import moldau.registry.rule.RegistryError;
 
 /// Which request is answered how.
@@ -34,7 +33,7 @@ final class RestRoutes {
         for (Route each : fitting) {
             if (!each.method.equals(method)) continue;
             Object answer = each.answer.apply(call);
-            return answer instanceof RestResponse whole ? whole : RestResponse.text(PlainJson.write(answer));
+            return answer instanceof RestResponse whole ? whole : RestResponse.json(answer);
         }
         String path = "/" + String.join("/", call.path);
         throw fitting.isEmpty() ? new RegistryError(RegistryError.NO_PATH, "the registry has no resource at " + path)

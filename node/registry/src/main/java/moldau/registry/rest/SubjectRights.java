@@ -1,6 +1,7 @@
 package moldau.registry.rest;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.net.Links;
+import moldau.registry.format.SchemaType;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaStore;
@@ -27,13 +29,18 @@ import moldau.wire.message.MetadataResponse;
 
 /// What the caller of one request may do, by the cluster's rules for topics: with all subjects what he may do with
 /// `_schemas`, and with `orders-key` and `orders-value` what he may do with `orders`. A broker is asked, in his name.
+///
+/// Serializers register each file that a `.proto` file imports under its path, which names no topic. Whoever may write
+/// some topic may create such a subject and refer to it, and may add versions while only their own schemas refer to it.
 final class SubjectRights {
     private static final Pattern OF_TOPIC = Pattern.compile("([\\w.-]{1,249})-(key|value)");
+    private static final Pattern OF_IMPORT = Pattern.compile("[^:]+\\.proto");
 
     /// Null where the brokers judge by themselves, since the topic is read and written in the caller's name.
     private final Supplier<Admin> caller;
     /// A bit for each operation, by topic.
     private final Map<String, Integer> operations = new HashMap<>();
+    private boolean knowsAllTopics;
 
     SubjectRights(Supplier<Admin> caller) {
         this.caller = caller;
@@ -44,7 +51,11 @@ final class SubjectRights {
                         subjects.stream().map(SubjectRights::topic))
                 .filter(each -> each != null && !operations.containsKey(each)).distinct()
                 .map(MetadataRequest.Topic.DEFAULT::withName).toList();
-        if (topics.isEmpty()) return;
+        if (!topics.isEmpty()) ask(topics);
+    }
+
+    /// @param topics null for all that the caller may see
+    private void ask(List<MetadataRequest.Topic> topics) {
         MetadataRequest request = MetadataRequest.DEFAULT.withTopics(topics).withAllowAutoTopicCreation(false)
                 .withIncludeTopicAuthorizedOperations(true);
         // The node's own broker is asked, because an Apache Kafka broker would not see the caller's address.
@@ -111,10 +122,44 @@ final class SubjectRights {
         }
     }
 
-    /// @param isImport who chooses an id reaches beyond the subject
-    void checkRegister(String subject, boolean isImport) {
-        if (isImport) checkManage(SubjectNames.ALL);
-        if (!mayRegister(subject)) throw forbidden("register a schema under subject '" + subject + "'", "write");
+    /// To look up a schema that the caller already has, or to refer to one.
+    void checkUse(Subjects subjects, String subject) {
+        if (!OF_IMPORT.matcher(subject).matches() || uses(subject) || !writesSomeTopic()) checkRead(subjects, subject);
+    }
+
+    private boolean writesSomeTopic() {
+        if (!knowsAllTopics) ask(null);
+        knowsAllTopics = true;
+        return operations.keySet().stream().anyMatch(each -> has(each, AclOperation.WRITE));
+    }
+
+    /// @param choosesId who chooses an id reaches beyond the subject
+    void checkRegister(Subjects subjects, String subject, SchemaDefinition sent, boolean choosesId) {
+        if (choosesId) checkManage(SubjectNames.ALL);
+        if (mayRegister(subject)) return;
+        boolean isImportedFile = OF_IMPORT.matcher(subject).matches()
+                && sent.type().equalsIgnoreCase(SchemaType.PROTOBUF.name());
+        if (isImportedFile && writesSomeTopic()
+                && (subjects.latest(subject, true) == null || isOnlyImportedByCaller(subjects, subject))) {
+            return;
+        }
+        throw forbidden("register a schema under subject '" + subject + "'", "write");
+    }
+
+    private boolean isOnlyImportedByCaller(Subjects subjects, String file) {
+        var importers = new HashMap<String, Set<String>>();
+        subjects.all().filter(each -> !each.isDeleted()).forEach(user -> user.definition().references().forEach(
+                each -> importers.computeIfAbsent(SubjectNames.in(user.context(), each.subject()),
+                        _ -> new HashSet<>()).add(user.subject())));
+        var seen = new HashSet<>(Set.of(file));
+        var users = new ArrayList<String>();
+        for (var files = new ArrayDeque<>(seen); !files.isEmpty();) {
+            for (String each : importers.getOrDefault(files.poll(), Set.of())) {
+                if (seen.add(each)) (OF_IMPORT.matcher(each).matches() ? files : users).add(each);
+            }
+        }
+        learn(users);
+        return !users.isEmpty() && users.stream().allMatch(this::mayRegister);
     }
 
     /// To delete, and to set configs and modes.

@@ -26,7 +26,8 @@ final class SubjectSettingsApi {
                     .on("PUT mode" + scope, SubjectSettingsApi::setMode)
                     .on("DELETE mode" + scope, SubjectSettingsApi::unsetMode);
         }
-        routes.on("GET contexts", call -> call.page(call.subjects().contexts().stream()))
+        routes.on("GET contexts", call -> call.page(call.subjects().contexts().stream()
+                        .filter(each -> each.startsWith(call.query("contextPrefix", "")))))
                 .on("DELETE contexts/*", SubjectSettingsApi::deleteContext);
     }
 
@@ -86,7 +87,7 @@ final class SubjectSettingsApi {
 
     private static Object unsetMode(RestCall call) {
         String scope = managed(call);
-        return Map.of(MODE, call.change(now -> SubjectSettings.unsetMode(now, scope)));
+        return Map.of(MODE, call.change(now -> SubjectSettings.unsetMode(now, scope, call.flag("recursive"))));
     }
 
     private static Object deleteContext(RestCall call) {

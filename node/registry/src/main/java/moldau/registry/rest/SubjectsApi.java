@@ -3,6 +3,7 @@ package moldau.registry.rest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.JsonFields;
@@ -10,7 +11,9 @@ import moldau.registry.json.PlainJson;
 import moldau.registry.rule.Candidate;
 import moldau.registry.rule.Deletions;
 import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.SubjectSettings;
 import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 
@@ -32,9 +35,13 @@ final class SubjectsApi {
                 .on("DELETE subjects/*/versions/*", SubjectsApi::deleteVersion)
                 .on("GET subjects/*/versions/*/schema", call -> RestResponse.text(text(call, version(call))))
                 .on("GET subjects/*/versions/*/referencedby", SubjectsApi::referringIds)
+                .on("GET subjects/*/metadata", SubjectsApi::withMetadata)
+                .on("GET schemas/guids/*", call -> found(call, call.withGuid(call.path.get(2)).getFirst()))
+                .on("GET schemas/guids/*/ids", call -> call.page(call.withGuid(call.path.get(2)).stream()
+                        .map(each -> PlainJson.object("context", each.context(), "id", each.id())).distinct()))
                 .on("GET schemas", SubjectsApi::schemas)
                 .on("GET schemas/types", _ -> List.of(SchemaType.values()))
-                .on("GET schemas/ids/*", SubjectsApi::byId)
+                .on("GET schemas/ids/*", call -> found(call, withId(call).getFirst()))
                 .on("GET schemas/ids/*/schema", call -> RestResponse.text(text(call, withId(call).getFirst())))
                 .on("GET schemas/ids/*/subjects", call -> call.page(listed(call, withId(call).stream())
                         .map(SubjectVersion::subject).distinct()))
@@ -62,10 +69,41 @@ final class SubjectsApi {
     }
 
     private static Object schemas(RestCall call) {
-        return call.page(readableNames(call).stream().flatMap(subject -> {
+        List<SubjectVersion> page = call.page(readableNames(call).stream().flatMap(subject -> {
             List<SubjectVersion> versions = call.subjects().versions(subject, call.flag(DELETED));
             return versions.stream().skip(call.flag("latestOnly") ? Math.max(0, versions.size() - 1) : 0);
-        }).map(each -> json(call, each)));
+        }));
+        Map<String, List<String>> aliases = call.flag("aliases") ? SubjectSettings.aliases(call.subjects()) : Map.of();
+        return RestResponse.lazily(page, each -> {
+            Map<String, Object> json = json(each, textOrStored(call, each));
+            if (aliases.containsKey(each.subject())) json.put("aliases", aliases.get(each.subject()));
+            return json;
+        });
+    }
+
+    /// A list is already being sent when one of its schemas turns out not to parse.
+    private static String textOrStored(RestCall call, SubjectVersion version) {
+        try {
+            return text(call, version);
+        } catch (RegistryError e) {
+            return version.definition().text();
+        }
+    }
+
+    /// The newest version whose metadata has all the properties that the query names.
+    private static Object withMetadata(RestCall call) {
+        String subject = call.subject(call.path.get(1));
+        List<String> keys = call.queries("key");
+        List<String> values = call.queries("value");
+        if (keys.size() != values.size()) throw new IllegalArgumentException("the query needs one value for each key");
+        if (call.subjects().latest(subject, call.flag(DELETED)) == null) throw RegistryError.noSubject(subject);
+        for (SubjectVersion each : call.subjects().versions(subject, call.flag(DELETED)).reversed()) {
+            if (IntStream.range(0, keys.size())
+                    .allMatch(i -> values.get(i).equals(each.definition().property(keys.get(i))))) {
+                return json(call, each);
+            }
+        }
+        throw new RegistryError(RegistryError.NO_SCHEMA, "no version of subject '" + subject + "' has that metadata");
     }
 
     private static Object versions(RestCall call) {
@@ -84,22 +122,27 @@ final class SubjectsApi {
         return call.withId(call.path.get(2));
     }
 
-    private static Object byId(RestCall call) {
-        SubjectVersion found = withId(call).getFirst();
+    private static Object found(RestCall call, SubjectVersion found) {
         // Who has only an id may not know the context in which its references are meant.
         List<SchemaDefinition.Use> references = found.definition().references().stream()
                 .map(each -> each.subject().startsWith(":.") ? each : new SchemaDefinition.Use(each.name(),
                         SubjectNames.in(found.context(), each.subject()), each.version())).toList();
         Map<String, Object> json = found.definition().withText(text(call, found)).withReferences(references)
                 .into(PlainJson.object());
+        json.put("guid", found.guid());
         if (call.flag("fetchMaxId")) json.put("maxId", call.subjects().highestIds().get(found.context()));
         return json;
     }
 
     private static Map<String, Object> json(RestCall call, SubjectVersion version) {
+        return json(version, text(call, version));
+    }
+
+    private static Map<String, Object> json(SubjectVersion version, String text) {
         Map<String, Object> json = version.json();
-        json.put("schema", text(call, version));
-        if (version.isDeleted()) json.put(DELETED, true);
+        json.putAll(PlainJson.object("schema", text, "guid", version.guid(),
+                "ts", version.timestampMs() == SchemaRecord.UNTIMED ? null : version.timestampMs(),
+                DELETED, version.isDeleted()));
         return json;
     }
 
@@ -126,8 +169,9 @@ final class SubjectsApi {
 
     private static Object register(RestCall call) {
         JsonFields body = call.body();
-        return Map.of("id", call.register(call.subject(call.path.get(1)), sent(body), call.flag(NORMALIZE),
-                chosen(body, "id"), chosen(body, "version")).id());
+        SubjectVersion version = call.register(call.subjectOfSent(call.path.get(1)), sent(body), call.flag(NORMALIZE),
+                chosen(body, "id"), chosen(body, "version"));
+        return PlainJson.object("id", version.id(), "version", version.version(), "guid", version.guid());
     }
 
     /// Clients send -1 or 0 for what they leave to the registry.
@@ -136,7 +180,7 @@ final class SubjectsApi {
     }
 
     private static Object lookUp(RestCall call) {
-        String subject = call.subject(call.path.get(1));
+        String subject = call.subjectOfSent(call.path.get(1));
         if (call.subjects().latest(subject, call.flag(DELETED)) == null) throw RegistryError.noSubject(subject);
         SubjectVersion found = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE))
                 .lookUp(call.flag(DELETED));

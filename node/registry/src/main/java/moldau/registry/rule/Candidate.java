@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
-import moldau.registry.json.JsonFields;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
@@ -27,6 +27,7 @@ public final class Candidate {
     private static final long SIZE_MAX = 64 << 20;
     private static final int SUBJECT_CHARS_MAX = 1_000;
     private static final int REASONS_MAX = 20;
+    private static final String RESERVED = "confluent:reserved";
 
     private final Subjects subjects;
     private final SchemaCache cache;
@@ -141,14 +142,9 @@ public final class Candidate {
         String group = SubjectSettings.config(subjects, subject).text(SubjectSettings.GROUP, null);
         List<SubjectVersion> before = subjects.versions(subject, false).reversed().stream()
                 .filter(each -> group == null
-                        || Objects.equals(property(each.definition(), group), property(inherited(), group)))
+                        || Objects.equals(each.definition().property(group), inherited().property(group)))
                 .limit(SubjectSettings.level(subjects, subject).isTransitive() ? Long.MAX_VALUE : 1).toList();
         return conflicts(before);
-    }
-
-    private static Object property(SchemaDefinition definition, String name) {
-        return definition.metadata() == null ? null
-                : JsonFields.of(definition.metadata()).object("properties").all().get(name);
     }
 
     /// As above, with these versions only.
@@ -160,10 +156,28 @@ public final class Candidate {
         }
         CompatibilityLevel level = SubjectSettings.level(subjects, subject);
         var reasons = new ArrayList<String>();
+        if (SubjectSettings.validatesFields(subjects, subject)) reservedFields(reasons);
         for (SubjectVersion each : versions) {
             if (level != CompatibilityLevel.NONE && reasons.isEmpty()) conflicts(each, level, reasons);
         }
         return reasons.stream().limit(REASONS_MAX).toList();
+    }
+
+    /// Metadata can reserve the names of fields, so that no later version gives them another meaning.
+    private void reservedFields(List<String> into) {
+        List<String> reserved = reserved(inherited());
+        SubjectVersion latest = subjects.latest(subject, false);
+        for (String each : latest == null ? List.<String>of() : reserved(latest.definition())) {
+            if (!reserved.contains(each)) into.add("the field name '" + each + "' must stay in " + RESERVED);
+        }
+        for (String each : reserved) {
+            if (parsed().hasField(each)) into.add("the field name '" + each + "' is reserved by " + RESERVED);
+        }
+    }
+
+    private static List<String> reserved(SchemaDefinition definition) {
+        return definition.property(RESERVED) instanceof String names
+                ? Stream.of(names.split(",")).map(String::strip).filter(each -> !each.isEmpty()).toList() : List.of();
     }
 
     private void conflicts(SubjectVersion version, CompatibilityLevel level, List<String> into) {
@@ -179,12 +193,13 @@ public final class Candidate {
             into.add(name + " cannot be compared: " + e.getMessage());
             return;
         }
+        boolean isLenient = SubjectSettings.isLenient(subjects, subject);
         if (level.isBackward()) {
-            parsed().whyUnreadable(old).forEach(why -> into.add(
+            parsed().whyUnreadable(old, isLenient).forEach(why -> into.add(
                     "the new schema cannot read data written with " + name + ": " + why));
         }
         if (level.isForward()) {
-            old.whyUnreadable(parsed()).forEach(why -> into.add(
+            old.whyUnreadable(parsed(), isLenient).forEach(why -> into.add(
                     name + " cannot read data written with the new schema: " + why));
         }
     }
@@ -229,6 +244,10 @@ public final class Candidate {
     }
 
     private static void checkName(String subject) {
+        if (SubjectNames.context(subject).equals(SubjectNames.GLOBAL_CONTEXT)) {
+            throw new RegistryError(RegistryError.INVALID_SUBJECT,
+                    "the context " + SubjectNames.GLOBAL_CONTEXT + " holds only a config and a mode, no schemas");
+        }
         boolean isName = !SubjectNames.bare(subject).isEmpty() && subject.length() <= SUBJECT_CHARS_MAX
                 && !subject.startsWith(SubjectNames.ANY_CONTEXT)
                 && subject.codePoints().allMatch(Candidate::isPrintable)

@@ -19,7 +19,7 @@ public final class RegistryError extends RuntimeException {
     public static final int NO_CONFIG = 40408;
     public static final int NO_MODE = 40409;
     public static final int WRONG_METHOD = 405;
-    public static final int INCOMPATIBLE = 409;
+    public static final int INCOMPATIBLE = 40901;
     public static final int INVALID_SCHEMA = 42201;
     public static final int INVALID_VERSION = 42202;
     public static final int INVALID_LEVEL = 42203;

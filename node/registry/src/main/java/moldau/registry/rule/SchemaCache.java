@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
@@ -18,6 +19,8 @@ public final class SchemaCache {
     private static final int SIZE_MAX = 1 << 20;
     private static final int SCHEMAS_MAX = 500;
     private static final int REFERENCES_MAX = 1_000;
+    /// Parsing a large schema takes tens of megabytes.
+    private static final int PARSED_AT_ONCE = 2;
 
     /// All that a parsed schema depends on.
     private record Texts(String type, String text, Map<String, String> references) {
@@ -27,6 +30,7 @@ public final class SchemaCache {
     }
 
     private final SequencedMap<Texts, ParsedSchema> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final Semaphore parsing = new Semaphore(PARSED_AT_ONCE, true);
     private long size;
 
     /// @param context in which its references are meant
@@ -41,10 +45,13 @@ public final class SchemaCache {
             ParsedSchema known = kept.get(texts);
             if (known != null) return known;
         }
+        parsing.acquireUninterruptibly();
         try {
             return keep(texts, SchemaType.named(definition.type()).parse(definition.text(), references));
         } catch (IllegalArgumentException e) {
             throw invalid(definition, e);
+        } finally {
+            parsing.release();
         }
     }
 

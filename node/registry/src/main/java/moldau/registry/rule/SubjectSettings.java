@@ -2,7 +2,9 @@ package moldau.registry.rule;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.registry.json.JsonFields;
 import moldau.registry.store.Ruling;
@@ -19,13 +21,18 @@ public final class SubjectSettings {
     static final String GROUP = "compatibilityGroup";
     private static final String ALIAS = "alias";
     private static final String NORMALIZE = "normalize";
+    private static final String VALIDATE_FIELDS = "validateFields";
+    private static final String POLICY = "compatibilityPolicy";
+    private static final String LENIENT = "LENIENT";
 
     private SubjectSettings() {}
 
     /// The widest first.
     private static List<String> scopes(String subject) {
-        return Stream.of(SubjectNames.ALL, SubjectNames.in(SubjectNames.context(subject), ""), subject).distinct()
-                .toList();
+        String global = SubjectNames.in(SubjectNames.GLOBAL_CONTEXT, "");
+        if (subject.equals(global)) return List.of(global);
+        return Stream.of(global, SubjectNames.ALL, SubjectNames.in(SubjectNames.context(subject), ""), subject)
+                .distinct().toList();
     }
 
     /// The config in effect.
@@ -41,6 +48,20 @@ public final class SubjectSettings {
 
     static boolean normalizes(Subjects subjects, String subject) {
         return config(subjects, subject).flag(NORMALIZE);
+    }
+
+    static boolean validatesFields(Subjects subjects, String subject) {
+        return config(subjects, subject).flag(VALIDATE_FIELDS);
+    }
+
+    static boolean isLenient(Subjects subjects, String subject) {
+        return LENIENT.equals(config(subjects, subject).all().get(POLICY));
+    }
+
+    /// The other names of each subject that has some.
+    public static Map<String, List<String>> aliases(Subjects subjects) {
+        return subjects.scopesWithConfig().stream().filter(each -> !unaliased(subjects, each).equals(each))
+                .collect(Collectors.groupingBy(each -> unaliased(subjects, each)));
     }
 
     /// The subject that a name stands for: itself, unless its config says otherwise.
@@ -79,19 +100,29 @@ public final class SubjectSettings {
         var config = new LinkedHashMap<String,
                 Object>(subjects.config(scope) == null ? Map.of() : subjects.config(scope));
         if (wanted.has(WANTED_LEVEL)) config.put(LEVEL, CompatibilityLevel.named(wanted.text(WANTED_LEVEL)).name());
-        if (wanted.has(NORMALIZE)) config.put(NORMALIZE, wanted.flag(NORMALIZE));
+        if (wanted.has(POLICY)) config.put(POLICY, policy(wanted.text(POLICY)));
+        for (String each : List.of(NORMALIZE, VALIDATE_FIELDS)) {
+            if (wanted.has(each)) config.put(each, wanted.flag(each));
+        }
         for (String each : List.of(ALIAS, GROUP)) if (wanted.has(each)) config.put(each, wanted.text(each));
         for (String each : List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet")) {
             if (!wanted.has(each)) continue;
             throw new RegistryError(RegistryError.NOT_PERMITTED,
                     "this registry does not support " + each + ": send metadata and rule sets with each schema");
         }
-        if (Stream.of(WANTED_LEVEL, NORMALIZE, ALIAS, GROUP).noneMatch(wanted::has)) {
+        if (Stream.of(WANTED_LEVEL, POLICY, NORMALIZE, VALIDATE_FIELDS, ALIAS, GROUP).noneMatch(wanted::has)) {
             throw new RegistryError(RegistryError.INVALID_LEVEL,
                     "the request sets nothing: expected a body such as {\"" + WANTED_LEVEL + "\": \"FULL\"}");
         }
         boolean isSame = config.equals(subjects.config(scope));
         return new Ruling<>(isSame ? List.of() : List.of(SchemaRecord.config(scope, config)), wanted.all());
+    }
+
+    private static String policy(String wanted) {
+        String policy = wanted.toUpperCase(Locale.ROOT);
+        if (policy.equals("STRICT") || policy.equals(LENIENT)) return policy;
+        throw new RegistryError(RegistryError.INVALID_LEVEL,
+                POLICY + " must be STRICT or " + LENIENT + ", not '" + wanted + "'");
     }
 
     /// @return the config that was in effect
@@ -115,7 +146,18 @@ public final class SubjectSettings {
 
     /// @return the mode that was set
     public static Ruling<RegistryMode> unsetMode(Subjects subjects, String scope) {
-        if (subjects.mode(scope) == null) throw RegistryError.noSubject(scope);
-        return new Ruling<>(subjects.tombstones(SchemaRecord.modeKey(scope)), RegistryMode.named(subjects.mode(scope)));
+        return unsetMode(subjects, scope, false);
+    }
+
+    /// @param isRecursive whether the modes of a context's subjects are removed too
+    /// @return the mode that was set; if only subjects had one, the mode that is in effect for their context
+    public static Ruling<RegistryMode> unsetMode(Subjects subjects, String scope, boolean isRecursive) {
+        boolean isOfContext = isRecursive && SubjectNames.bare(scope).isEmpty();
+        List<SchemaRecord> records = subjects.scopesWithMode().stream()
+                .filter(each -> each.equals(scope) || isOfContext && SubjectNames.hasPrefix(each, scope))
+                .flatMap(each -> subjects.tombstones(SchemaRecord.modeKey(each)).stream()).toList();
+        if (records.isEmpty()) throw RegistryError.noSubject(scope);
+        return new Ruling<>(records,
+                subjects.mode(scope) == null ? mode(subjects, scope) : RegistryMode.named(subjects.mode(scope)));
     }
 }

@@ -1,7 +1,13 @@
 package moldau.registry.store;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
@@ -45,12 +51,34 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         return object;
     }
 
+    /// A property of its metadata; null if it has none of that name.
+    public Object property(String name) {
+        return metadata == null ? null : JsonFields.of(metadata).object("properties").all().get(name);
+    }
+
     /// About as many characters as it holds: metadata, rules and references may be far longer than the text.
     public long size() {
         long size = text.length();
         for (Use each : references) size += each.name.length() + each.subject.length();
         return size + (metadata == null ? 0 : metadata.toString().length())
                 + (ruleSet == null ? 0 : ruleSet.toString().length());
+    }
+
+    /// A digest of all that it holds, so that every node finds the same GUID without storing it. Records carry these
+    /// GUIDs, so the way in which they are computed must never change.
+    ///
+    /// @param context in which its references are meant
+    public UUID guid(String context) {
+        List<List<?>> uses = references.stream()
+                .<List<?>>map(it -> List.of(it.name, SubjectNames.in(context, it.subject), it.version)).toList();
+        String all = PlainJson.write(PlainJson.sorted(Arrays.asList(type, uses, metadata, ruleSet))) + text;
+        try {
+            ByteBuffer digest = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256")
+                    .digest(all.getBytes(StandardCharsets.UTF_8)));
+            return new UUID(digest.getLong(), digest.getLong());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     public SchemaDefinition withText(String other) {

@@ -21,6 +21,7 @@ import moldau.wire.batch.Records;
 import moldau.wire.conversation.BatchWrite;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
+import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
@@ -48,6 +49,11 @@ final class SchemaLog {
 
     SchemaLog(Supplier<Admin> admin) {
         this.admin = admin;
+    }
+
+    String clusterId() {
+        return admin.get().links().askAny(MetadataRequest.DEFAULT.withTopics(List.of()), MetadataResponse.class)
+                .clusterId();
     }
 
     /// @return null if there is no such topic
@@ -113,7 +119,8 @@ final class SchemaLog {
                 if (batches.batch().isControl()) continue;
                 for (records.over(batches.batch()); records.next();) {
                     if (records.offset() < from || !records.hasKey()) continue;
-                    read.add(new SchemaRecord(text(records.keyBytes()), text(records.valueBytes())));
+                    read.add(new SchemaRecord(text(records.keyBytes()), text(records.valueBytes()),
+                            records.timestamp()));
                 }
             }
         }

@@ -18,15 +18,27 @@ import moldau.registry.json.PlainJson;
 /// ```
 ///
 /// @param value null for a tombstone
-public record SchemaRecord(String key, String value) {
+/// @param timestampMs [#UNTIMED] unless it was read from the topic
+public record SchemaRecord(String key, String value, long timestampMs) {
+    public static final long UNTIMED = -1;
+
     /// What follows `keytype`.
     enum KeyType { SCHEMA, DELETE_SUBJECT, CLEAR_SUBJECT, CONFIG, MODE, CONTEXT, NOOP }
 
     static final String HIGHEST_IDS = "highestIds";
     private static final String TENANT = "default";
 
+    public SchemaRecord(String key, String value) {
+        this(key, value, UNTIMED);
+    }
+
+    SchemaRecord untimed() {
+        return new SchemaRecord(key, value);
+    }
+
     public static SchemaRecord of(SubjectVersion version) {
         Map<String, Object> value = version.json();
+        if (!version.guid().equals(version.definition().guid(version.context()))) value.put("guid", version.guid());
         value.put("deleted", version.isDeleted());
         return new SchemaRecord(versionKey(version.subject(), version.version()), PlainJson.write(value));
     }

@@ -78,6 +78,11 @@ public final class SchemaStore {
         }
     }
 
+    /// The id of the cluster that has the topic.
+    public String clusterId() {
+        return log.clusterId();
+    }
+
     private Read readOn() {
         reading.lock();
         try {
@@ -148,7 +153,8 @@ public final class SchemaStore {
 
     private boolean isThere(Read now, Attempt<?> attempt) {
         List<SchemaRecord> sent = attempt.ruling.records();
-        List<SchemaRecord> found = log.read(now.place, attempt.offset).records();
+        List<SchemaRecord> found = log.read(now.place, attempt.offset).records().stream().map(SchemaRecord::untimed)
+                .toList();
         return found.size() >= sent.size() && found.subList(0, sent.size()).equals(sent);
     }
 

@@ -6,6 +6,8 @@ package moldau.registry.store;
 public final class SubjectNames {
     public static final String ALL = "";
     public static final String USUAL_CONTEXT = ".";
+    /// A context that has no subjects. Its config and mode are the defaults of all contexts.
+    public static final String GLOBAL_CONTEXT = ".__GLOBAL";
     /// Before a prefix: in whichever context.
     public static final String ANY_CONTEXT = ":*:";
 

@@ -1,16 +1,36 @@
 package moldau.registry.store;
 
 import java.util.Map;
+import java.util.UUID;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 
 /// One version of a subject.
 ///
 /// @param isDeleted softly: it is not listed, and records that have its id are still read
-public record SubjectVersion(String subject, int version, int id, SchemaDefinition definition, boolean isDeleted) {
+/// @param guid names the schema in all contexts; serializers put it into a header instead of the id
+/// @param timestampMs of its record in the topic; [SchemaRecord#UNTIMED] if that is not known
+public record SubjectVersion(String subject, int version, int id, SchemaDefinition definition, boolean isDeleted,
+        UUID guid, long timestampMs) {
+    public SubjectVersion(String subject, int version, int id, SchemaDefinition definition, boolean isDeleted) {
+        this(subject, version, id, definition, isDeleted, definition.guid(SubjectNames.context(subject)),
+                SchemaRecord.UNTIMED);
+    }
+
     public static SubjectVersion of(JsonFields fields) {
-        return new SubjectVersion(fields.text("subject"), fields.number("version"), fields.number("id"),
-                SchemaDefinition.of(fields), fields.flag("deleted"));
+        return of(fields.text("subject"), fields.number("version"), fields, SchemaRecord.UNTIMED);
+    }
+
+    /// A GUID that another registry gave is kept, since records carry it.
+    static SubjectVersion of(String subject, int version, JsonFields fields, long timestampMs) {
+        SchemaDefinition definition = SchemaDefinition.of(fields);
+        UUID given = fields.all().get("guid") instanceof String text ? guidOrNull(text) : null;
+        return new SubjectVersion(subject, version, fields.number("id"), definition, fields.flag("deleted"),
+                given == null ? definition.guid(SubjectNames.context(subject)) : given, timestampMs);
+    }
+
+    public static UUID guidOrNull(String text) {
+        return text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? UUID.fromString(text) : null;
     }
 
     public Map<String, Object> json() {
@@ -22,7 +42,7 @@ public record SubjectVersion(String subject, int version, int id, SchemaDefiniti
     }
 
     public SubjectVersion deleted() {
-        return new SubjectVersion(subject, version, id, definition, true);
+        return new SubjectVersion(subject, version, id, definition, true, guid, timestampMs);
     }
 
     public boolean refersTo(SubjectVersion other) {

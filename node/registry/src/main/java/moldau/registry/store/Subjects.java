@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import moldau.base.Printable;
@@ -37,6 +38,7 @@ public final class Subjects {
     /// By our key, the other ways in which it was spelt: compaction goes by the bytes.
     private final Map<String, Set<String>> spellings = new HashMap<>();
     private final Map<Id, List<SubjectVersion>> byId = new HashMap<>();
+    private final Map<UUID, List<SubjectVersion>> byGuid = new HashMap<>();
     private long size;
 
     private Subjects() {}
@@ -60,6 +62,7 @@ public final class Subjects {
         }
         next.all().forEach(each -> {
             next.byId.computeIfAbsent(new Id(each.context(), each.id()), _ -> new ArrayList<>(1)).add(each);
+            next.byGuid.computeIfAbsent(each.guid(), _ -> new ArrayList<>(1)).add(each);
             next.size += each.subject().length() + each.definition().size();
         });
         return next;
@@ -71,7 +74,7 @@ public final class Subjects {
         String subject = SubjectNames.in(SubjectNames.USUAL_CONTEXT, key.text("subject", SubjectNames.ALL));
         switch (KeyType.valueOf(key.text("keytype"))) {
             case SCHEMA -> {
-                version(subject, key.number("version"), value);
+                version(subject, key.number("version"), value, record.timestampMs());
                 spelt(SchemaRecord.versionKey(subject, key.number("version")), record);
             }
             case DELETE_SUBJECT -> {
@@ -105,7 +108,7 @@ public final class Subjects {
     }
 
     /// @param value null if the version is gone
-    private void version(String subject, int number, JsonFields value) {
+    private void version(String subject, int number, JsonFields value, long timestampMs) {
         var changed = new TreeMap<>(versions.getOrDefault(subject, Collections.emptyNavigableMap()));
         if (value == null) {
             changed.remove(number);
@@ -113,8 +116,7 @@ public final class Subjects {
             String context = SubjectNames.context(subject);
             // An id counts as given even if the rest cannot be read.
             highestIds.merge(context, value.number("id"), Math::max);
-            changed.put(number, new SubjectVersion(subject, number, value.number("id"), SchemaDefinition.of(value),
-                    value.flag("deleted")));
+            changed.put(number, SubjectVersion.of(subject, number, value, timestampMs));
             contexts.add(context);
         }
         versions.compute(subject, (_, _) -> changed.isEmpty() ? null : changed);
@@ -181,6 +183,21 @@ public final class Subjects {
     /// The versions that have an id, the deleted ones too.
     public List<SubjectVersion> withId(String context, int id) {
         return Collections.unmodifiableList(byId.getOrDefault(new Id(context, id), List.of()));
+    }
+
+    /// The versions of all contexts that have a GUID, the deleted ones too.
+    public List<SubjectVersion> withGuid(UUID guid) {
+        return Collections.unmodifiableList(byGuid.getOrDefault(guid, List.of()));
+    }
+
+    /// The names under which a mode is set.
+    public List<String> scopesWithMode() {
+        return modes.keySet().stream().sorted().toList();
+    }
+
+    /// The names under which a config is set.
+    public List<String> scopesWithConfig() {
+        return configs.keySet().stream().sorted().toList();
     }
 
     /// In any context.

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import moldau.registry.json.JsonFields;
 import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectNames;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class CandidateTest {
     private static Subjects with(String name, Object metadata, Object rules) {
@@ -26,6 +30,60 @@ class CandidateTest {
                     assertThrows(RegistryError.class, () -> with(each, null, null)).code(), each);
         }
         assertEquals(List.of("orders\ud83d\udce6"), with(":.:orders\ud83d\udce6", null, null).names(false));
+    }
+
+    private static Subjects register(Subjects subjects, String subject, String properties, String reserved) {
+        var sent = new SchemaDefinition("JSON", "{\"properties\":{" + properties.replace('\'', '"') + "}}", List.of(),
+                reserved == null ? null : Map.of("properties", Map.of("confluent:reserved", reserved)), null);
+        return subjects.with(new Candidate(subjects, new SchemaCache(), subject, sent, false)
+                .register(Candidate.NEXT, Candidate.NEXT).records());
+    }
+
+    private static Subjects configured(Subjects subjects, String name, Object value) {
+        return subjects.with(SubjectSettings.configure(subjects, "a", new JsonFields(Map.of(name, value))).records());
+    }
+
+    private static void assertRefused(int code, Executable what) {
+        assertEquals(code, assertThrows(RegistryError.class, what).code());
+    }
+
+    @Test
+    void theLenientPolicyAllowsANewPropertyOfAnOpenObject() {
+        Subjects strict = register(Subjects.NONE, "a", "", null);
+        String added = "'b':{'type':'string'}";
+        assertRefused(RegistryError.INCOMPATIBLE, () -> register(strict, "a", added, null));
+        Subjects lenient = register(configured(strict, "compatibilityPolicy", "LENIENT"), "a", added, null);
+        assertRefused(RegistryError.INCOMPATIBLE, () -> register(lenient, "a", "'b':{'type':'null'}", null));
+        assertRefused(RegistryError.INVALID_LEVEL, () -> configured(strict, "compatibilityPolicy", "SOME"));
+    }
+
+    @Test
+    void aReservedFieldStaysReservedIfFieldsAreValidated() {
+        Subjects unchecked = register(Subjects.NONE, "a", "", "b, c");
+        Subjects checked = configured(unchecked, "validateFields", true);
+        assertEquals(2, register(unchecked, "a", "'c':{}", null).latest("a", false).version());
+        assertEquals(2, register(checked, "a", "'d':{}", null).latest("a", false).version());
+        assertRefused(RegistryError.INCOMPATIBLE, () -> register(checked, "a", "'c':{}", null));
+        assertRefused(RegistryError.INCOMPATIBLE, () -> register(checked, "a", "", "b"));
+    }
+
+    @Test
+    void theModeOfTheGlobalContextHoldsForAllContexts() {
+        Subjects locked = Subjects.NONE.with(List.of(SchemaRecord.mode(":.__GLOBAL:", "READONLY")));
+        assertRefused(RegistryError.NOT_PERMITTED, () -> register(locked, "a", "", null));
+        assertRefused(RegistryError.NOT_PERMITTED, () -> register(locked, ":.shop:a", "", null));
+        assertRefused(RegistryError.INVALID_SUBJECT, () -> register(Subjects.NONE, ":.__GLOBAL:a", "", null));
+    }
+
+    @Test
+    void aGuidNeverChanges() {
+        // The first 16 bytes of the SHA-256 of ["AVRO",[],null,null]"int".
+        assertEquals("2fd2e6f8-faab-48a9-78d6-61cdcad27ea3", with("a", null, null).latest("a", false).guid().toString());
+        var given = new UUID(1, 2);
+        Subjects taken = Subjects.NONE.with(List.of(new SchemaRecord(SchemaRecord.versionKey("a", 1),
+                "{\"id\":1,\"schema\":\"{}\",\"guid\":\"" + given + "\"}")));
+        Subjects deleted = taken.with(Deletions.version(taken, taken.version("a", 1), false).records());
+        assertEquals(List.of(deleted.version("a", 1)), deleted.withGuid(given), "that of another registry");
     }
 
     @Test

@@ -97,7 +97,7 @@ class RegistryClientsTest {
 
     @Test
     void confluentsClientFindsItsApi() throws Exception {
-        assertEquals(List.of("true", "true", "true 1", "409 409", "NONE NONE", "[1, 2] 2 1 [visits]",
+        assertEquals(List.of("true", "true", "true 1", "409 40901", "NONE NONE", "[1, 2] 2 1 [visits]",
                 "IMPORT 77 77", "[1, 2] [1, 2]"), tour("confluent", "ConfluentTour", address, "visits"));
     }
 

@@ -55,12 +55,14 @@ class ConsoleLogInTest {
     private static Pems pems;
     private static NodeProcess node;
     private static String pages;
+    private static String schemas;
 
     @BeforeAll
     @Timeout(180)
     static void start() throws Exception {
         pems = Pems.in(home, "Console CA");
         pages = "https://127.0.0.1:" + FreePort.next();
+        schemas = "https://127.0.0.1:" + FreePort.next();
         int controllers = FreePort.next();
         String brokers = "127.0.0.1:" + FreePort.next();
         String users = MODULE + "username=\"node\" password=\"n\" user_node=\"n\" user_bob=\"b\" user_ann=\"a\""
@@ -77,6 +79,7 @@ class ConsoleLogInTest {
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:node;User:admin;User:ANONYMOUS",
                 "connection.failed.authentication.delay.ms=10",
+                "moldau.registry.listeners=" + schemas,
                 "moldau.http.listeners=" + pages));
         lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).start(lines.toArray(String[]::new));
@@ -85,6 +88,7 @@ class ConsoleLogInTest {
                 "sasl.jaas.config", MODULE + "username=\"node\" password=\"n\";"));
         try (Admin admin = Admin.open(settings)) {
             admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), false);
+            admin.createTopic(new Admin.NewTopic("sales", 1, (short) 1, Map.of()), false);
             try (Producer producer = Producer.open(settings)) {
                 producer.send(Event.of("orders", null, "paid by nobody".getBytes()));
                 producer.flush();
@@ -138,7 +142,7 @@ class ConsoleLogInTest {
         ///
         /// @param who `user:password`
         HttpResponse<String> call(String who, String method, String path, String body) throws Exception {
-            return http.send(HttpRequest.newBuilder(URI.create(pages + path))
+            return http.send(HttpRequest.newBuilder(URI.create(pages).resolve(path))
                     .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(who.getBytes()))
                     .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
         }
@@ -209,9 +213,10 @@ class ConsoleLogInTest {
         try (var program = new Visitor()) {
             assertEquals(401, program.get("/subjects").statusCode());
             assertEquals(401, program.call("ann:b", "GET", "/subjects", "").statusCode());
-            assertEquals("{\"id\":1}", program.call("ann:a", "POST", "/subjects/sales-value/versions", schema).body());
-            assertEquals("{\"id\":2}", program.call(admin, "POST", "/subjects/orders-value/versions",
-                    schema.replace("int", "long")).body());
+            assertEquals("{\"id\":1", program.call("ann:a", "POST", "/subjects/sales-value/versions", schema).body()
+                    .split(",")[0]);
+            assertEquals("{\"id\":2", program.call(admin, "POST", "/subjects/orders-value/versions",
+                    schema.replace("int", "long")).body().split(",")[0]);
 
             assertEquals("[\"sales-value\"]", program.call("ann:a", "GET", "/subjects", "").body());
             assertEquals(200, program.call("ann:a", "GET", "/schemas/ids/1", "").statusCode());
@@ -224,7 +229,29 @@ class ConsoleLogInTest {
             assertEquals(403, program.call("ann:a", "PUT", "/config/sales-value", "{\"compatibility\":\"NONE\"}")
                     .statusCode());
             assertEquals("[]", program.call("bob:b", "GET", "/schemas", "").body());
+            assertEquals("[\"sales-value\"]", program.call("ann:a", "GET", schemas + "/subjects", "").body());
+            assertEquals(401, program.call("ann:b", "GET", schemas + "/subjects", "").statusCode());
+            assertEquals(404, program.call("ann:a", "GET", "/associations/resources/-/sales", "").statusCode());
+            importsAreRegisteredByWhoWritesATopic(program, admin);
         }
+    }
+
+    private static void importsAreRegisteredByWhoWritesATopic(Visitor program, String admin) throws Exception {
+        String file = "/subjects/shop%2Fmoney.proto";
+        String money = "{\"schemaType\":\"PROTOBUF\",\"schema\":\"message Money {%s}\"}";
+        String first = money.formatted("");
+        String second = money.formatted("optional int32 a = 1;");
+        String sale = """
+                {"schemaType":"PROTOBUF","schema":"import 'shop/money.proto'; message Sale {}",
+                 "references":[{"name":"shop/money.proto","subject":"shop/money.proto","version":1}]}""";
+        assertEquals(403, program.call("bob:b", "POST", file + "/versions", first).statusCode());
+        assertEquals(200, program.call("ann:a", "POST", file + "/versions", first).statusCode());
+        assertEquals(200, program.call("ann:a", "POST", file, first).statusCode());
+        assertEquals(403, program.call("ann:a", "POST", file + "/versions", second).statusCode(), "it may be anyone's");
+        assertEquals(200, program.call("ann:a", "POST", "/subjects/sales-key/versions", sale).statusCode());
+        assertEquals(200, program.call("ann:a", "POST", file + "/versions", second).statusCode());
+        assertEquals(200, program.call(admin, "POST", "/subjects/orders-key/versions", sale).statusCode());
+        assertEquals(403, program.call("ann:a", "POST", file + "/versions", second.replace("a =", "b =")).statusCode());
     }
 
     @Test
