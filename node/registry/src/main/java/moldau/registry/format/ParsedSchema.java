@@ -17,9 +17,11 @@ public interface ParsedSchema {
         return text(normalize);
     }
 
-    /// The text to keep instead of this one if the request asks for normalization; null if the sender's records fit
-    /// this text anyway.
-    default String asNormalizingSenderMeansIt() {
+    /// The text to keep instead of this one, so that the sender's records fit it; null if they fit this text anyway.
+    ///
+    /// @param normalizes whether the request asks for normalization
+    /// @param isJavaScript whether it comes from Confluent's client for JavaScript
+    default String asMeantBySender(boolean normalizes, boolean isJavaScript) {
         return null;
     }
 

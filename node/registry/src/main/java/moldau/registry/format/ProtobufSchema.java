@@ -68,11 +68,12 @@ final class ProtobufSchema implements ParsedSchema {
         return normalize && resolved.isWhole() ? text(true) : ProtoNormalForm.withoutLayout(parsed);
     }
 
-    /// Confluent's serializer for Java declares the entry types of maps in its text, but does not count them when it
-    /// normalizes. Serializers that send a descriptor always count them.
+    /// Confluent's serializers all declare the entry types of maps, but not all count them in a record's indexes. That
+    /// for Java sends a text, and counts them unless it normalizes. That for JavaScript sends a descriptor and never
+    /// counts them. The others send a descriptor and always do.
     @Override
-    public String asNormalizingSenderMeansIt() {
-        if (isDescriptor) return null;
+    public String asMeantBySender(boolean normalizes, boolean isJavaScript) {
+        if (isDescriptor ? !isJavaScript : !normalizes) return null;
         String hidden = ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN);
         return hidden.equals(ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN_IF_LAST)) ? null : hidden;
     }

@@ -204,7 +204,8 @@ final class RestCall {
         for (SchemaDefinition.Use each : sent.references()) {
             rights.checkUse(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
         }
-        return new Candidate(subjects(), cache, subject, sent, normalize);
+        String client = String.valueOf(request.headers().apply("Confluent-Client-Version"));
+        return new Candidate(subjects(), cache, subject, sent, normalize, client.startsWith("javascript/"));
     }
 
     /// What is there already takes neither a leader nor the right to write.

@@ -36,12 +36,20 @@ public final class Candidate {
     private final boolean normalize;
     /// Whether the sender asked for it. A subject's config normalizes without the sender knowing.
     private final boolean senderNormalizes;
+    private final boolean isJavaScript;
     private final SchemaDefinition sent;
     /// Null until it is needed: a serializer mostly sends just the text that is kept.
     private ParsedSchema parsed;
 
     /// @param normalize also if the subject's config does not ask for it
     public Candidate(Subjects subjects, SchemaCache cache, String subject, SchemaDefinition sent, boolean normalize) {
+        this(subjects, cache, subject, sent, normalize, false);
+    }
+
+    /// @param isJavaScript whether Confluent's client for JavaScript sent it
+    public Candidate(Subjects subjects, SchemaCache cache, String subject, SchemaDefinition sent, boolean normalize,
+            boolean isJavaScript) {
+        this.isJavaScript = isJavaScript;
         this.subjects = subjects;
         this.cache = cache;
         this.subject = subject;
@@ -68,7 +76,7 @@ public final class Candidate {
     private ParsedSchema parsed() {
         if (parsed != null) return parsed;
         parsed = cache.parse(sent, context, subjects::version);
-        String meant = senderNormalizes ? parsed.asNormalizingSenderMeansIt() : null;
+        String meant = parsed.asMeantBySender(senderNormalizes, isJavaScript);
         if (meant != null) parsed = cache.parse(sent.withText(meant), context, subjects::version);
         return parsed;
     }
@@ -77,14 +85,14 @@ public final class Candidate {
     public SubjectVersion existing(boolean withDeleted) {
         List<SubjectVersion> alike = newestFirst(withDeleted, this::isAlike);
         // An equal text is not enough for a sender that normalizes, since it may count messages in another way.
-        SubjectVersion sameText = withSameText(alike);
+        SubjectVersion sameText = alike.stream().filter(each -> each.definition().text().equals(sent.text()))
+                .findFirst().orElse(null);
         if (sameText != null && !senderNormalizes) return sameText;
         // The registry that wrote a version may have printed it otherwise than we do.
         String identity = parsed().identity(normalize);
         if (sameText != null && identity.equals(identity(sameText))) return sameText;
         for (SubjectVersion each : alike) if (identity.equals(identity(each))) return each;
-        if (!sent.references().isEmpty() || !sent.type().equals(SchemaType.AVRO.name())) return null;
-        // A generated Avro class carries one schema with all referenced types in it.
+        if (!mayHaveReferencesInside()) return null;
         return newestFirst(withDeleted, this::hasSameContract).stream()
                 .filter(each -> identity.equals(identity(each))).findFirst().orElse(null);
     }
@@ -93,11 +101,12 @@ public final class Candidate {
     public SubjectVersion lookUp(boolean withDeleted) {
         SubjectVersion existing = existing(withDeleted);
         if (existing != null) return existing;
+        ParsedSchema asSent = cache.parse(sent, context, subjects::version);
         for (SubjectVersion each : newestFirst(withDeleted, this::hasSameContract)) {
-            boolean mayBe = sent.references().isEmpty() && sent.type().equals(SchemaType.AVRO.name())
+            boolean mayBe = mayHaveReferencesInside()
                     || Set.copyOf(sent.references()).equals(Set.copyOf(each.definition().references()));
             ParsedSchema stored = mayBe ? parsed(each) : null;
-            if (stored != null && parsed().isSpellingOf(stored)) return each;
+            if (stored != null && asSent.isSpellingOf(stored)) return each;
         }
         return null;
     }
@@ -107,8 +116,9 @@ public final class Candidate {
                 .filter(each -> wanted.test(each.definition())).toList();
     }
 
-    private SubjectVersion withSameText(List<SubjectVersion> versions) {
-        return versions.stream().filter(each -> each.definition().text().equals(sent.text())).findFirst().orElse(null);
+    /// A generated Avro class carries one schema with all referenced types in it.
+    private boolean mayHaveReferencesInside() {
+        return sent.references().isEmpty() && sent.type().equals(SchemaType.AVRO.name());
     }
 
     /// In all but the text.

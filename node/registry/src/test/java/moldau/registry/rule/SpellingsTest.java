@@ -67,6 +67,8 @@ class SpellingsTest {
         assertEquals(debit, nested(counting, 2));
         assertEquals(debit, nested(normal, 1));
         assertEquals(debit, nested(register("a", ofPython(), true), 2));
+        assertEquals(debit, nested(new Candidate(subjects, cache, "js", ofPython(), false, true)
+                .register(Candidate.NEXT, Candidate.NEXT).answer(), 1), "JavaScript sends the same descriptor");
         assertEquals(normal, register("a", OF_JAVA, true));
         assertEquals(normal, register("a", WRITTEN, true));
         assertEquals(normal.id(), register("b", WRITTEN, true).id());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
 import moldau.server.Server;
 import moldau.trials.nodes.FreePort;
+import moldau.wire.batch.Header;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,6 +119,40 @@ class RegistryClientsTest {
             Decoded decoded = new RecordDecoder(registry).value(
                     new Received("js", 0, 0, 0, false, null, HexFormat.of().parseHex(each), List.of(), 0));
             assertEquals("{\"name\":\"Ann\",\"total\":120}", decoded instanceof Decoded.Text it ? it.text() : decoded);
+        }
+    }
+
+    @Test
+    void confluentsSerializersReadEachOtherAndWeReadThem() throws Exception {
+        String python = System.getenv("MOLDAU_CONFLUENT_PYTHON");
+        String modules = System.getenv("MOLDAU_CONFLUENT_JS");
+        Assumptions.assumeTrue(python != null && modules != null, "Confluent's serializers are not installed");
+        Path folder = Files.createDirectories(home.resolve("confluent/shop")).getParent();
+        for (String each : List.of("sale.avsc", "sale.schema.json", "shop/sale.proto", "shop/money.proto")) {
+            Files.copy(Path.of("src/test/resources/confluent-serializers", each), folder.resolve(each));
+        }
+        Path script = Files.copy(Path.of("src/test/js/confluent-serializers.mjs"), folder.resolve("client.mjs"));
+        Files.createSymbolicLink(folder.resolve("node_modules"), Path.of(modules).toAbsolutePath());
+        String sale = """
+                {"state":"PAID","total":{"cents":120},"labels":{"shop":"east"},"day":"FRIDAY"}""";
+        var inPython = new ArrayList<>(List.of(python, "src/test/python/confluent_serializers.py", address,
+                folder.toString(), sale));
+        var inJavaScript = new ArrayList<>(List.of("node", script.toString(), address, folder.toString(), sale));
+
+        var records = new ArrayList<>(run(inPython));
+        inJavaScript.addAll(records);
+        records.addAll(run(inJavaScript));
+        inPython.addAll(records);
+        run(inPython);
+
+        assertEquals(9, records.size());
+        for (String each : records) {
+            String[] parts = each.split(":");
+            List<Header> headers = parts[1].isEmpty() ? List.of()
+                    : List.of(new Header("__value_schema_id", ByteBuffer.wrap(HexFormat.of().parseHex(parts[1]))));
+            Decoded decoded = new RecordDecoder(registry).value(
+                    new Received(parts[0], 0, 0, 0, false, null, HexFormat.of().parseHex(parts[2]), headers, 0));
+            assertEquals(sale, decoded instanceof Decoded.Text it ? it.text() : decoded, each);
         }
     }
 
