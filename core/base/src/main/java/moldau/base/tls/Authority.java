@@ -33,9 +33,15 @@ public final class Authority {
     private static final byte[] ALGORITHM = of(0x30, of(0x06, bytes(0x2a, 0x86, 0x48, 0xce, 0x3d, 4, 3, 2)));
     private static final byte[] CONSTRAINTS = bytes(0x55, 0x1d, 0x13);
     private static final byte[] OTHER_NAMES = bytes(0x55, 0x1d, 0x11);
+    private static final byte[] OWN_KEY_ID = bytes(0x55, 0x1d, 0x0e);
+    private static final byte[] ISSUER_KEY_ID = bytes(0x55, 0x1d, 0x23);
+    private static final byte[] KEY_USAGE = bytes(0x55, 0x1d, 0x0f);
+    /// The bits digitalSignature, keyCertSign and cRLSign.
+    private static final byte[] SIGNS = bytes(3, 2, 1, 0x86);
     private static final byte[] TRUE = bytes(1, 1, 0xff);
 
     private static final int SERIAL_BYTES = 16;
+    private static final int KEY_ID_BYTES = 20;
 
     private final KeyPair keys;
     private final X500Principal name;
@@ -153,7 +159,7 @@ public final class Authority {
                 of(0x30, time(wish.from), time(wish.until)),
                 new X500Principal(wish.subject).getEncoded(),
                 subject.getEncoded(),
-                of(0xa3, of(0x30, extensions(wish, isAuthority))));
+                of(0xa3, of(0x30, extensions(wish, isAuthority), isAuthority ? ofAuthority() : issuerKeyId())));
         try {
             Signature signature = Signature.getInstance("SHA256withECDSA");
             signature.initSign(keys.getPrivate());
@@ -186,6 +192,26 @@ public final class Authority {
         if (wish.hosts.isEmpty()) return constraints;
         byte[][] names = wish.hosts.stream().map(Authority::host).toArray(byte[][]::new);
         return join(constraints, of(0x30, of(6, OTHER_NAMES), of(4, of(0x30, names))));
+    }
+
+    /// Strict clients, such as those in Python from 3.13, refuse an authority without these extensions.
+    private byte[] ofAuthority() {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
+            return join(of(0x30, of(6, OWN_KEY_ID), of(4, of(4, Arrays.copyOf(digest, KEY_ID_BYTES)))),
+                    of(0x30, of(6, KEY_USAGE), TRUE, of(4, SIGNS)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Strict clients also want each certificate to repeat its authority's key id. This is empty if there is none.
+    private byte[] issuerKeyId() {
+        byte[] wrapped = certificate.getExtensionValue("2.5.29.14");
+        if (wrapped == null) return bytes();
+        // The id stands in two octet strings, each of which begins with a tag and a length.
+        byte[] id = Arrays.copyOfRange(wrapped, 4, wrapped.length);
+        return of(0x30, of(6, ISSUER_KEY_ID), of(4, of(0x30, of(0x80, id))));
     }
 
     private static byte[] host(String host) {
