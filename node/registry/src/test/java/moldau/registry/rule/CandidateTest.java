@@ -78,7 +78,8 @@ class CandidateTest {
     @Test
     void aGuidNeverChanges() {
         // The first 16 bytes of the SHA-256 of ["AVRO",[],null,null]"int".
-        assertEquals("2fd2e6f8-faab-48a9-78d6-61cdcad27ea3", with("a", null, null).latest("a", false).guid().toString());
+        assertEquals("2fd2e6f8-faab-48a9-78d6-61cdcad27ea3",
+                with("a", null, null).latest("a", false).guid().toString());
         var given = new UUID(1, 2);
         Subjects taken = Subjects.NONE.with(List.of(new SchemaRecord(SchemaRecord.versionKey("a", 1),
                 "{\"id\":1,\"schema\":\"{}\",\"guid\":\"" + given + "\"}")));
