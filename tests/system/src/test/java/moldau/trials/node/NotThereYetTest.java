@@ -53,7 +53,7 @@ class NotThereYetTest {
 
             assertEquals(Set.of("metadata.version", "group.version", "transaction.version",
                     "eligible.leader.replicas.version",
-                    "kraft.version", "share.version"), features.finalizedFeatures().keySet());
+                    "kraft.version", "share.version", "streams.version"), features.finalizedFeatures().keySet());
         }
     }
 
