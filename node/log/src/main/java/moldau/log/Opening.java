@@ -289,7 +289,9 @@ final class Opening {
     private boolean rescan(int i) {
         Segment segment = segments.get(i);
         int size = segment.size(bench);
-        if (i > 0) snapshots.write(disk, segment.baseOffset, producers);
+        // The snapshot that the recovery began with is durable. Written anew it would not be, and no flush covers it.
+        boolean isKept = segment.baseOffset == producersAsOf && snapshots.has(segment.baseOffset);
+        if (i > 0 && !isKept) snapshots.write(disk, segment.baseOffset, producers);
         segment.beginRebuild(bench);
         BatchScan scan = bench.scan.over(
             bench.reading(segment.log), 0, size, bench.scan.windowBytesMax());

@@ -449,6 +449,28 @@ final class TieredLogTest {
     }
 
     @Test
+    void aRecoveryLeavesTheSnapshotThatItBeginsWithDurable() {
+        fill();
+        append("k=of another producer", Head.DEFAULT);
+        log.roll(nowMs);
+        append("k=last", Head.DEFAULT);
+        Written.flush(log);
+        long end = log.endOffset();
+        log = Written.reopened(disk, TIERED.withTiering(new Tiering(true, true, false, -1, 1, 0, -1)),
+                new OpeningHints(false, end, 0, end, nowMs));
+        for (int i = 0; i < 2; i++) tend();
+        Written.flush(log);
+        assertEquals(end - 1, log.startOffset());
+
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk after = disk.copy();
+            after.cutPower(new Chance(seed, "power", 0));
+            Log reopened = Written.reopened(after, log.settings(), OpeningHints.unclean(nowMs));
+            assertEquals(new Appended.OutOfOrder(30, 99), Written.append(reopened, Written.from(5, 0, 99, "x")));
+        }
+    }
+
+    @Test
     void aSnapshotOfProducersBelowTheLogLeavesNoTransactionOpen() {
         append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
         ByteBuffer whileOpen = ProducerSnapshot.encode(log.producers());
