@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import moldau.base.Witness;
 import moldau.broker.partition.Partition;
 import moldau.log.Log;
+import moldau.log.LogSettings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.message.CreateTopicsRequest;
@@ -103,8 +104,10 @@ final class Everything implements Witness {
         return switch (partition.name().topic()) {
             case Tended.NAME -> tended.startMax(partition.topicId(), partition.name().partition());
             case Accounts.NAME -> {
-                Terms terms = Terms.of(partition.shard().image(), Accounts.NAME);
-                yield terms.isBounded() ? end - terms.retentionBytes() / OFFSET_BYTES_MAX : 0;
+                // While a broker opens its logs, its shards do not show the metadata yet.
+                LogSettings settings = partition.log().settings();
+                boolean isBounded = settings.deletes() && settings.retentionBytes() >= 0;
+                yield isBounded ? end - settings.retentionBytes() / OFFSET_BYTES_MAX : 0;
             }
             case SHARE_STATE -> end;
             default -> 0;
