@@ -66,7 +66,8 @@ public final class Renamer {
             String name = path.substring(0, path.length() - CLASS.length());
             byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
-            Files.write(target, Entrances.watched(name, RemovedMethods.restored(name, linkable)));
+            byte[] complete = ProducerInternals.added(name, RemovedMethods.restored(name, linkable));
+            Files.write(target, Entrances.watched(name, complete));
         } else if (path.endsWith(RenamedSource.JAVA)) {
             Files.writeString(target, RenamedSource.of(file));
         } else {

@@ -3,24 +3,34 @@ package moldau.swap.trials;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.consumer.internals.ShareAcknowledgementMode;
 import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.cache.SynchronizedCache;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.AbstractIterator;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.apache.kafka.common.utils.internals.ThreadUtils;
 
 /// Calls the insides of Apache's client that we have too. The answers must be the same with either jar.
 final class InsideCalls {
@@ -54,6 +64,7 @@ final class InsideCalls {
             Map<String, Password> settings = Map.of("sasl.jaas.config", new Password(login));
             answers.add(outcome(() -> JaasContext.loadClientContext(settings).name()));
         }
+        answers.addAll(List.of(settings(), varints(), threads()));
         Utils.closeQuietly(() -> answers.add("closed"), "a list");
         Path tree = scratch.resolve("tree");
         Files.createSymbolicLink(Files.createDirectories(tree.resolve("branch")).resolve("link"), scratch);
@@ -69,6 +80,42 @@ final class InsideCalls {
         } catch (Exception failed) {
             return failed.getClass().getSimpleName();
         }
+    }
+
+    private static List<?> settings() {
+        var defaults = new Properties();
+        defaults.putAll(Map.of("a.b", "default", "c", "default"));
+        var given = new Properties(defaults);
+        given.putAll(Map.of("a.b", 1, "a.", "x"));
+        var login = Map.of("sasl.jaas.config", new Password("a.Module required user=\"ann\";"));
+        AppConfigurationEntry entry = JaasContext.loadClientContext(login).configurationEntries().getFirst();
+        return List.of(new TreeMap<>(Utils.propsToMap(given)), new TreeMap<>(Utils.propsToStringMap(given)),
+                Utils.entriesWithPrefix(Utils.propsToMap(given), "a."),
+                outcome(() -> Utils.castToStringObjectMap(Map.of(1, 2))), entry.getLoginModuleName(),
+                entry.getOptions(), BrokerSecurityConfigs.SSL_CLIENT_AUTH_DEFAULT,
+                Stream.of(ArrayList.class, AbstractList.class, String.class).map(type -> outcome(() -> {
+                    Utils.ensureConcreteSubclass(List.class, type);
+                    return "concrete";
+                })).toList());
+    }
+
+    private static List<?> varints() {
+        var answers = new ArrayList<Object>();
+        for (int value : new int[] {0, 1, -1, 63, 64, -65, 8192, 1 << 27, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
+            ByteBuffer buffer = ByteBuffer.allocate(ByteUtils.sizeOfVarint(value));
+            ByteUtils.writeVarint(value, buffer);
+            answers.add(Arrays.toString(buffer.array()) + ByteUtils.readVarint(buffer.flip()));
+        }
+        answers.add(outcome(() -> ByteUtils.readVarint(ByteBuffer.wrap(new byte[] {-1, -1, -1, -1, -1, 0}))));
+        answers.add(outcome(() -> ByteUtils.readVarint(ByteBuffer.wrap(new byte[] {-1}))));
+        return answers;
+    }
+
+    private static List<?> threads() throws Exception {
+        ExecutorService executor = Executors.newSingleThreadExecutor(ThreadUtils.createThreadFactory("job-%d", true));
+        Thread thread = executor.submit(Thread::currentThread).get();
+        ThreadUtils.shutdownExecutorServiceQuietly(executor, 1, TimeUnit.MINUTES);
+        return List.of(thread.getName(), thread.isDaemon(), executor.isTerminated());
     }
 
     private static List<?> cached() {

@@ -17,6 +17,7 @@ import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
+import moldau.client.engine.TracingAgent;
 import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
@@ -126,7 +127,8 @@ public final class InnerClients {
         buffers.limitProducer(settings);
         if (config.exactlyOnce()) settings.put("transactional.id", applicationId() + "-" + processId + "-" + number);
         Given its = new Given(settings);
-        if (!isPlain(its)) {
+        // A tracing agent sees only what is sent through Kafka's interface.
+        if (!isPlain(its) || TracingAgent.IS_PRESENT) {
             return new SuppliedTaskProducer(() -> supplier.getProducer(copy(its)), config.exactlyOnce());
         }
         return counted("kafka.producer", its, registry ->

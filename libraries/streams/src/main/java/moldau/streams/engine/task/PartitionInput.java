@@ -6,6 +6,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.client.engine.TracingAgent;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.errors.StreamsException;
@@ -176,8 +177,18 @@ final class PartitionInput {
         now.begin(raw, record);
         topicMeters.passed(raw.key(), raw.value(), raw.headers());
         nodeMeters.reached(now.wallClockMs - record.timestamp());
-        for (TaskStep child : children) child.process(record);
+        if (TracingAgent.IS_PRESENT) forwardTraced(raw, record);
+        else forward(record);
         advance();
+    }
+
+    private void forward(Record<Object, Object> record) {
+        for (TaskStep child : children) child.process(record);
+    }
+
+    private void forwardTraced(ConsumerRecord<byte[], byte[]> raw, Record<Object, Object> record) {
+        moldau.streams.processor.internals.StreamTask.process(
+                Raw.read(raw, record.key(), record.value()), () -> forward(record));
     }
 
     void clear() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.swap.client.Murmur2;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.LoggerFactory;
 
 /// Of Apache's helpers, those that partitioners, serializers, frameworks and tests call although Kafka does not
@@ -117,6 +120,43 @@ public final class Utils {
         return properties;
     }
 
+    /// A copy that includes the defaults of the properties.
+    ///
+    /// @throws ConfigException if a key is not a string
+    public static Map<String, Object> propsToMap(Properties properties) {
+        Map<String, Object> all = castToStringObjectMap(properties);
+        for (String name : properties.stringPropertyNames()) all.putIfAbsent(name, properties.getProperty(name));
+        return all;
+    }
+
+    /// A copy without the defaults of the properties, in which keys and values are turned into strings.
+    public static Map<String, String> propsToStringMap(Properties properties) {
+        var all = new HashMap<String, String>();
+        properties.forEach((name, value) -> all.put(name.toString(), value.toString()));
+        return all;
+    }
+
+    /// @throws ConfigException if a key is not a string
+    public static Map<String, Object> castToStringObjectMap(Map<?, ?> settings) {
+        var all = new HashMap<String, Object>();
+        settings.forEach((key, value) -> {
+            if (!(key instanceof String name)) {
+                throw new ConfigException(String.valueOf(key), value, "the name of a setting must be a string");
+            }
+            all.put(name, value);
+        });
+        return all;
+    }
+
+    /// The entries whose keys go on after the prefix, under their keys without it.
+    public static <V> Map<String, V> entriesWithPrefix(Map<String, V> entries, String prefix) {
+        var found = new HashMap<String, V>();
+        entries.forEach((key, value) -> {
+            if (key.startsWith(prefix) && !key.equals(prefix)) found.put(key.substring(prefix.length()), value);
+        });
+        return found;
+    }
+
     /// What the iterator has left.
     public static <T> List<T> toList(Iterator<T> iterator) {
         return toList(iterator, _ -> true);
@@ -164,12 +204,24 @@ public final class Utils {
         }
     }
 
+    /// @throws ConfigException if `type` is abstract, or is no subtype of `base`
+    public static void ensureConcreteSubclass(Class<?> base, Class<?> type) {
+        if (!base.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
+            throw new ConfigException(type.getName() + " must be a " + base.getName() + " and must not be abstract.");
+        }
+    }
+
     /// Deletes a file, or a folder with all in it. Links are not followed.
     public static void delete(File root) throws IOException {
         if (root == null || Files.notExists(root.toPath(), LinkOption.NOFOLLOW_LINKS)) return;
         try (Stream<Path> files = Files.walk(root.toPath())) {
             for (Path each : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(each);
         }
+    }
+
+    /// Closes the object if it can be closed. A failure is logged.
+    public static void maybeCloseQuietly(Object any, String name) {
+        if (any instanceof AutoCloseable closeable) closeQuietly(closeable, name);
     }
 
     /// A failure is logged, and stops nothing else.
