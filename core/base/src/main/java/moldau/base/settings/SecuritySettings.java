@@ -20,11 +20,11 @@ public final class SecuritySettings {
 
     public static final Setting<String> SASL_CLIENT_CALLBACK_HANDLER_CLASS =
             TABLE.add(ofClass(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
-                    .note("Plug-in that handles the callbacks of a SASL client."));
+                    .note("Plug-in that handles the callbacks of a third-party SASL mechanism, such as AWS_MSK_IAM."));
     public static final Setting<Secret> SASL_JAAS_CONFIG =
             TABLE.add(ofPassword(SecurityKeys.SASL_JAAS_CONFIG)
-                    .note("Credentials for SASL in the form of a JAAS entry; read as text, no "
-                            + "module is loaded."));
+                    .note("Credentials for SASL in the form of a JAAS entry. Only clients load third-party "
+                            + "login modules."));
     public static final Setting<String> SASL_KERBEROS_KINIT_CMD =
             TABLE.add(ofString(SecurityKeys.SASL_KERBEROS_KINIT_CMD, "/usr/bin/kinit").low()
                     .note("Path of the `kinit` command; no program is started."));

@@ -27,7 +27,8 @@ final class LoggingIn implements Connection.Events {
     private static final int AUTHENTICATE_VERSION = 1;
     private static final int FRAME_BYTES_MAX = 512 << 10;
 
-    private final Credentials credentials;
+    private final String mechanism;
+    private final Object lane;
     private final Exchange exchange;
     private final Work work;
     private final Connection.Events events;
@@ -37,9 +38,11 @@ final class LoggingIn implements Connection.Events {
     private boolean isIn;
     private boolean over;
 
+    /// @param lane exchanges with the same lane run one after the other; null for no such order
     /// @param events of who wants the connection
-    LoggingIn(Credentials credentials, Exchange exchange, Work work, Connection.Events events) {
-        this.credentials = credentials;
+    LoggingIn(String mechanism, Object lane, Exchange exchange, Work work, Connection.Events events) {
+        this.mechanism = mechanism;
+        this.lane = lane;
         this.exchange = exchange;
         this.work = work;
         this.events = events;
@@ -58,7 +61,7 @@ final class LoggingIn implements Connection.Events {
             @Override
             public void borrowEnds() {}
         });
-        ask(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(credentials.mechanism()));
+        ask(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(mechanism));
     }
 
     private void ask(Api api, int version, Request request) {
@@ -71,7 +74,7 @@ final class LoggingIn implements Connection.Events {
         switch (response) {
             case SaslHandshakeResponse chosen when chosen.errorCode() == Errors.NONE -> say(new byte[0]);
             case SaslHandshakeResponse refused -> denied(refused.errorCode() == Errors.UNSUPPORTED_SASL_MECHANISM
-                    ? "it does not support the SASL mechanism " + credentials.mechanism() + "; it supports "
+                    ? "it does not support the SASL mechanism " + mechanism + "; it supports "
                             + String.join(", ", refused.mechanisms())
                     : "it does not use SASL authentication, but security.protocol requires it");
             case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> say(next.authBytes());
@@ -85,7 +88,7 @@ final class LoggingIn implements Connection.Events {
     /// the other: if it does not answer, others have threads left for their work.
     private void say(byte[] challenge) {
         byte[][] answer = new byte[1][];
-        work.run(credentials.tickets(), () -> answer[0] = exchange.answer(challenge), connection.loop(), failure -> {
+        work.run(lane, () -> answer[0] = exchange.answer(challenge), connection.loop(), failure -> {
             if (over) return;
             if (failure != null) denied(failure.getMessage());
             else if (answer[0] == null) letIn();

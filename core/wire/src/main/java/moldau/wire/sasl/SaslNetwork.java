@@ -14,23 +14,30 @@ public final class SaslNetwork implements Network {
     private final Network inner;
     private final Work work;
     private final Random random;
+    /// Exactly one of these two is null.
     private final Credentials credentials;
+    private final Mechanism plugIn;
 
     /// @param inner encrypted, or not
     public SaslNetwork(Network inner, World world, Credentials credentials) {
-        this(inner, world.work(), world.random(), credentials);
+        this(inner, world.work(), world.random(), credentials, null);
     }
 
-    private SaslNetwork(Network inner, Work work, Random random, Credentials credentials) {
+    public SaslNetwork(Network inner, World world, Mechanism plugIn) {
+        this(inner, world.work(), world.random(), null, plugIn);
+    }
+
+    private SaslNetwork(Network inner, Work work, Random random, Credentials credentials, Mechanism plugIn) {
         this.inner = inner;
         this.work = work;
         this.random = random;
         this.credentials = credentials;
+        this.plugIn = plugIn;
     }
 
     @Override
     public Network receiving(int bytes) {
-        return new SaslNetwork(inner.receiving(bytes), work, random, credentials);
+        return new SaslNetwork(inner.receiving(bytes), work, random, credentials, plugIn);
     }
 
     @Override
@@ -50,9 +57,14 @@ public final class SaslNetwork implements Network {
 
     @Override
     public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
+        if (plugIn != null) {
+            // Connections take turns, so that a plug-in that waits for its credentials holds only one thread.
+            Exchange exchange = plugIn.begin(to.host())::apply;
+            return inner.connect(to, loop, new LoggingIn(plugIn.name(), plugIn, exchange, work, events));
+        }
         String nonce = Long.toUnsignedString(random.bits(), 36) + Long.toUnsignedString(random.bits(), 36)
                 + Long.toUnsignedString(random.bits(), 36);
-        return inner.connect(to, loop, new LoggingIn(
-                credentials, Exchange.of(credentials, nonce, to.host()), work, events));
+        return inner.connect(to, loop, new LoggingIn(credentials.mechanism(), credentials.tickets(),
+                Exchange.of(credentials, nonce, to.host()), work, events));
     }
 }

@@ -55,6 +55,7 @@ public final class Given {
     /// @return the texts
     public static Map<String, String> attach(Map<String, String> texts, Map<String, Object> objects) {
         if (texts.containsKey(SecurityKeys.SSL_ENGINE_FACTORY_CLASS)
+                || texts.containsKey(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
                 || texts.containsKey(SecurityKeys.SASL_LOGIN_CALLBACK_HANDLER_CLASS)) {
             String ticket = Long.toString(TICKETS.incrementAndGet());
             BY_TICKET.put(ticket, objects);

@@ -19,8 +19,8 @@ public final class IgnoredClientSettings {
             "sasl.oauthbearer.allow.", BROKERS_ONLY,
             "sasl.login.retry.", "a token request that fails is repeated with the next connection"))
             .and(BROKERS_ONLY, SecuritySettings.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS)
-            .and("the client has its own SASL mechanisms, and loads only sasl.login.callback.handler.class",
-                    SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS, SecuritySettings.SASL_LOGIN_CLASS)
+            .and("the client logs in by itself, with the login module of sasl.jaas.config",
+                    SecuritySettings.SASL_LOGIN_CLASS)
             .and("the client renews Kerberos tickets itself and starts no program",
                     SecuritySettings.SASL_KERBEROS_KINIT_CMD)
             .and("the identity provider has 10 seconds to accept a connection and 10 seconds to answer",

@@ -3,6 +3,7 @@ package moldau.client.net;
 import java.util.Locale;
 import moldau.base.Network;
 import moldau.base.World;
+import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsEngines;
 import moldau.base.tls.TlsIdentity;
@@ -10,7 +11,9 @@ import moldau.base.tls.TlsNetwork;
 import moldau.client.config.ConnectionSettings;
 import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.Credentials;
+import moldau.wire.sasl.Mechanism;
 import moldau.wire.sasl.SaslNetwork;
+import org.slf4j.LoggerFactory;
 
 /// How brokers are spoken to, as `security.protocol` says: the same network with more around it.
 final class Security {
@@ -25,9 +28,8 @@ final class Security {
         return switch (protocol) {
             case "PLAINTEXT" -> plain(world, settings);
             case "SSL" -> encrypted(world, settings);
-            case "SASL_PLAINTEXT" -> new SaslNetwork(plain(world, settings), world, credentials(world, settings));
-            case "SASL_SSL" -> new SaslNetwork(
-                    encrypted(world, settings), world, credentials(world, settings));
+            case "SASL_PLAINTEXT" -> authenticated(plain(world, settings), world, settings);
+            case "SASL_SSL" -> authenticated(encrypted(world, settings), world, settings);
             default -> throw new IllegalArgumentException("security.protocol " + protocol + " is not valid");
         };
     }
@@ -44,7 +46,20 @@ final class Security {
         return network;
     }
 
+    private Network authenticated(Network inner, World world, Settings settings) {
+        Mechanism provided = plugins == null ? null : plugins.mechanism();
+        if (provided != null) return new SaslNetwork(inner, world, provided);
+        if (!settings.find(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS).orElse("").isEmpty()) {
+            LoggerFactory.getLogger(Security.class).warn("{} has no effect with the built-in mechanism {}.",
+                    SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(),
+                    settings.get(SecuritySettings.SASL_MECHANISM));
+        }
+        return new SaslNetwork(inner, world, credentials(world, settings));
+    }
+
     private Credentials credentials(World world, Settings settings) {
+        Credentials ofModule = plugins == null ? null : plugins.credentials(world);
+        if (ofModule != null) return ofModule;
         Bearer.Supplier tokens = plugins == null ? null : plugins.tokens();
         return tokens == null ? Credentials.of(world, settings) : Credentials.of(tokens);
     }

@@ -1,12 +1,17 @@
 package moldau.client.net;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
+import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.spi.LoginModule;
 import moldau.base.Endpoint;
+import moldau.base.World;
 import moldau.base.settings.Kind;
 import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.SecuritySettings;
@@ -21,16 +26,21 @@ import moldau.client.common.security.auth.SecurityProviderCreator;
 import moldau.client.common.security.auth.SslEngineFactory;
 import moldau.client.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
 import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
+import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
+import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
+import moldau.wire.sasl.Mechanism;
 import org.slf4j.LoggerFactory;
 
 /// The classes of a program's own that its settings name for TLS and for logging in.
 final class SecurityPlugins {
     private static final List<Setting<String>> SETTINGS = List.of(SecuritySettings.SSL_ENGINE_FACTORY_CLASS,
             SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, SecuritySettings.SECURITY_PROVIDERS);
+    private static final List<String> KAFKAS_MODULES =
+            List.of("PlainLoginModule", "ScramLoginModule", "OAuthBearerLoginModule", "Krb5LoginModule");
 
     private final Settings settings;
     private final Map<String, Object> values;
@@ -38,7 +48,29 @@ final class SecurityPlugins {
 
     static boolean areNamed(Settings settings) {
         for (Setting<String> each : SETTINGS) if (!settings.find(each).orElse("").isEmpty()) return true;
-        return false;
+        return hasProvidedMechanism(settings) || hasOwnPasswordModule(settings);
+    }
+
+    private static boolean usesSasl(Settings settings) {
+        return settings.get(ConnectionSettings.SECURITY_PROTOCOL).toUpperCase(Locale.ROOT).startsWith("SASL_");
+    }
+
+    private static boolean takesPassword(String mechanism) {
+        return mechanism.equals("PLAIN") || ScramMechanism.of(mechanism) != null;
+    }
+
+    private static boolean hasProvidedMechanism(Settings settings) {
+        String mechanism = settings.get(SecuritySettings.SASL_MECHANISM);
+        return usesSasl(settings) && !takesPassword(mechanism) && !mechanism.equals(Credentials.OAUTHBEARER)
+                && !mechanism.equals(Credentials.GSSAPI);
+    }
+
+    /// Whether the name and password come from a login module on the class path that is not Kafka's.
+    private static boolean hasOwnPasswordModule(Settings settings) {
+        if (!usesSasl(settings) || !takesPassword(settings.get(SecuritySettings.SASL_MECHANISM))) return false;
+        return settings.find(SecuritySettings.SASL_JAAS_CONFIG).map(text -> Jaas.entry(text.reveal()))
+                .filter(entry -> !KAFKAS_MODULES.contains(entry.moduleName()))
+                .map(entry -> NamedClass.find(entry.module())).isPresent();
     }
 
     /// Plug-ins are told all that was given, and the settings of security with their types and defaults.
@@ -72,6 +104,58 @@ final class SecurityPlugins {
                 return factory.createClientSslEngine(to.host(), to.port(), nameCheck);
             }
         };
+    }
+
+    /// Null if the mechanism is one of the client's own.
+    Mechanism mechanism() {
+        if (!hasProvidedMechanism(settings)) return null;
+        String name = settings.get(SecuritySettings.SASL_MECHANISM);
+        List<AppConfigurationEntry> entries = loginEntries();
+        ModuleLogin login = logIn(entries);
+        CallbackHandler handler = handler(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS, entries);
+        return new ProvidedMechanism(name, settings.find(SecuritySettings.SASL_KERBEROS_SERVICE_NAME).orElse("kafka"),
+                values, login.subject(), handler == null ? login::answer : handler);
+    }
+
+    /// Null unless a login module of the program's provides the name and password for PLAIN or SCRAM.
+    Credentials credentials(World world) {
+        if (!hasOwnPasswordModule(settings)) return null;
+        String mechanism = settings.get(SecuritySettings.SASL_MECHANISM);
+        return Credentials.of(world, settings, mechanism,
+                new Jaas.Entry(Credentials.module(mechanism), logIn(loginEntries()).userOptions()));
+    }
+
+    private ModuleLogin logIn(List<AppConfigurationEntry> entries) {
+        var login = new ModuleLogin(entries, handler(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, entries));
+        open.add(login);
+        return login;
+    }
+
+    /// Returns the entry of `sasl.jaas.config`, or else those of the JVM's JAAS configuration.
+    private List<AppConfigurationEntry> loginEntries() {
+        String needs = "sasl.mechanism " + settings.get(SecuritySettings.SASL_MECHANISM)
+                + " is not built in (PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER and GSSAPI are), and needs ";
+        Jaas.Entry entry = settings.find(SecuritySettings.SASL_JAAS_CONFIG).map(text -> Jaas.entry(text.reveal()))
+                .orElse(null);
+        if (entry == null) {
+            var ofJvm = Configuration.getConfiguration().getAppConfigurationEntry(ModuleLogin.SECTION);
+            if (ofJvm == null) throw new IllegalArgumentException(needs + "a login module in sasl.jaas.config.");
+            return List.of(ofJvm);
+        }
+        Class<?> module = NamedClass.find(entry.module());
+        if (module == null) throw new IllegalArgumentException(needs + entry.module() + " on the class path.");
+        String name = NamedClass.of(SecurityKeys.SASL_JAAS_CONFIG, module, LoginModule.class).getName();
+        return List.of(new AppConfigurationEntry(
+                name, AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, entry.options()));
+    }
+
+    /// Null if the setting names no handler.
+    private CallbackHandler handler(Setting<String> setting, List<AppConfigurationEntry> entries) {
+        AuthenticateCallbackHandler handler = named(setting, AuthenticateCallbackHandler.class);
+        if (handler == null) return null;
+        open.add(handler::close);
+        handler.configure(values, settings.get(SecuritySettings.SASL_MECHANISM), entries);
+        return handler;
     }
 
     /// Null if no handler is named, or the mechanism is not OAUTHBEARER.

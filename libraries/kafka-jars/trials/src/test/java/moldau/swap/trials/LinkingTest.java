@@ -1,19 +1,16 @@
 package moldau.swap.trials;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -35,15 +32,7 @@ class LinkingTest {
     void whatDoesNotLinkIsListedWithItsReason() throws IOException {
         assertEquals(3, TestedJars.APACHES.size(), TestedJars.APACHES.toString());
         Set<String> failures = LinkFailures.between(new CompiledClasses(TestedJars.APACHES), swapped);
-        var unexplained = new TreeSet<>(failures);
-        for (String entry : listed()) {
-            // A star stands for anything.
-            Predicate<String> isMeant = Pattern.compile(Pattern.quote(entry).replace("*", "\\E.*\\Q"))
-                    .asMatchPredicate();
-            assertTrue(failures.stream().anyMatch(isMeant), "in unlinked.tsv, but it links: " + entry);
-            unexplained.removeIf(isMeant);
-        }
-        assertEquals("", String.join("\n", unexplained), "without a reason in unlinked.tsv");
+        UnlinkedTable.assertListed("unlinked.tsv", failures);
     }
 
     @Test
@@ -73,13 +62,6 @@ class LinkingTest {
                 // Asking for its constructors links a class, and so verifies it.
                 assertDoesNotThrow(() -> loader.loadClass(name.replace('/', '.')).getDeclaredConstructors(), name);
             }
-        }
-    }
-
-    private static List<String> listed() throws IOException {
-        try (InputStream table = LinkingTest.class.getResourceAsStream("unlinked.tsv")) {
-            return new String(table.readAllBytes(), UTF_8).lines().map(line -> line.substring(0, line.indexOf('\t')))
-                    .toList();
         }
     }
 }

@@ -4,15 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import moldau.server.Server;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.streams.Topology;
@@ -62,34 +58,13 @@ class SwappedProgramTest {
     }
 
     private Server startNode() throws Exception {
-        return Server.startDevelopment(Map.of(
-                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                "log.dirs", folder.resolve("data").toString(),
-                "moldau.durability", "replicated",
-                "moldau.http.listeners", "",
-                "offsets.topic.num.partitions", "1",
-                "transaction.state.log.num.partitions", "1"));
+        return TrialNode.start(folder, Map.of());
     }
 
-    private record Said(List<String> out, List<String> err) {}
-
     private Said run(List<Path> more, Class<?> program, String... arguments) throws Exception {
-        String classPath = Stream.of(TestedJars.PROGRAM, TestedJars.SWAPPED, TestedJars.LIBRARIES, more)
-                .flatMap(List::stream).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-ea", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",
-                "-Dstdout.encoding=UTF-8", "-cp", classPath, program.getName()));
+        var command = new ArrayList<>(List.of(program.getName()));
         command.addAll(List.of(arguments));
-        Path out = folder.resolve("out");
-        Path err = folder.resolve("err");
-        Process process = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
-        try {
-            assertTrue(process.waitFor(2, TimeUnit.MINUTES), "it has come this far: " + Files.readString(out));
-        } finally {
-            process.destroyForcibly();
-        }
-        assertEquals(0, process.exitValue(), Files.readString(err));
-        return new Said(Files.readAllLines(out), Files.readAllLines(err));
+        return Said.by(Said.onOurJars(more, command), folder);
     }
 
     /// Uses two of the classes that look at the class path.

@@ -3,12 +3,12 @@ package org.apache.kafka.common.utils.internals;
 import java.nio.ByteBuffer;
 
 /// Integers of variable length, in which Confluent's Protobuf serializers write which message of a schema a record is.
-public final class ByteUtils {
+public class ByteUtils {
     private static final int BITS_PER_BYTE = 7;
     private static final int PAYLOAD = 0x7f;
     private static final int CONTINUES = 0x80;
 
-    private ByteUtils() {}
+    protected ByteUtils() {}
 
     /// @throws IllegalArgumentException if the number does not end within five bytes
     public static int readVarint(ByteBuffer buffer) {

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /// The threads of Connect's offset stores, which Debezium's embedded engine uses.
-public final class ThreadUtils {
-    private ThreadUtils() {}
+public class ThreadUtils {
+    protected ThreadUtils() {}
 
     /// @param pattern the name of the threads, in which `%d` stands for their number, counted from 1
     public static ThreadFactory createThreadFactory(String pattern, boolean isDaemon) {

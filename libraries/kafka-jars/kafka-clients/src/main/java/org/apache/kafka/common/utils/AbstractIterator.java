@@ -1,0 +1,4 @@
+package org.apache.kafka.common.utils;
+
+/// The name that the class had up to Kafka 4.3, which the Connect jars of Debezium 3.7 use.
+public abstract class AbstractIterator<T> extends org.apache.kafka.common.utils.internals.AbstractIterator<T> {}
