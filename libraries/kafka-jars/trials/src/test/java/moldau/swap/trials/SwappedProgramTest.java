@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.server.Server;
+import org.apache.flink.connector.kafka.sink.StandInSink;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.streams.Topology;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,12 @@ class SwappedProgramTest {
             assertEquals(List.of("handled {ann=123, bob=123, eva=123}", "committed 9"),
                     run(List.of(), ParallelProgram.class, server.bootstrapServers()).out());
         }
+    }
+
+    @Test
+    void aSinkThatResumesTransactionsIsRefusedBeforeItWrites() throws Exception {
+        String said = run(List.of(), StandInSink.class, "127.0.0.1:9").out().toString();
+        assertTrue(said.contains("Flink's exactly-once Kafka sink does not work"), said);
     }
 
     @Test

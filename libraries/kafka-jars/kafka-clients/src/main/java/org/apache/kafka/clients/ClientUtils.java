@@ -6,7 +6,11 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.utils.LogContext;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +40,14 @@ public final class ClientUtils {
         }
         if (addresses.isEmpty()) throw new ConfigException(SETTING, servers, "it names no server that is known");
         return addresses;
+    }
+
+    /// Libraries call this first when they build Apache's network client.
+    ///
+    /// @throws UnsupportedOperationException always
+    public static ChannelBuilder createChannelBuilder(AbstractConfig config, Time time, LogContext logContext) {
+        throw new UnsupportedOperationException("Moldau's replacement for kafka-clients does not have Apache's internal"
+                + " network client. In Micronaut, set kafka.health.restricted to false.");
     }
 
     private static List<InetSocketAddress> resolved(String server, boolean isCanonical) throws UnknownHostException {
