@@ -34,8 +34,12 @@ final class JudgedJars {
     /// Jars, or folders of classes where the build has not packed them.
     private static final Pattern SWAPPED =
             Pattern.compile("/(kafka-jars/kafka-[a-z-]+/target/|moldau-kafka-[^/]+\\.jar$)");
-    /// Ours has what frameworks call. It is no public class, and the tests' tools want all of it.
-    private static final String UTILS = "org/apache/kafka/common/utils/Utils.class";
+    /// Of these internal classes, ours have only what frameworks use. The tests' tools need all of Apache's members.
+    private static final Pattern PARTIAL = Pattern.compile("org/apache/kafka/("
+            + "common/utils/(Utils|AbstractIterator|ByteUtils|LogContext|ThreadUtils)"
+            + "|common/network/(ChannelBuilder|Selectable)|common/config/internals/BrokerSecurityConfigs"
+            + "|clients/(KafkaClient|NetworkClient)"
+            + "|streams/processor/internals/(PartitionGroup|StampedRecord|StreamTask))\\.class");
 
     private JudgedJars() {}
 
@@ -71,7 +75,7 @@ final class JudgedJars {
     private static Map<String, byte[]> probed(List<Path> ours) throws IOException {
         var files = new TreeMap<String, byte[]>();
         read(ours, (name, bytes) -> files.put(name, Probes.added(name, bytes)));
-        files.remove(UTILS);
+        files.keySet().removeIf(PARTIAL.asMatchPredicate());
         return files;
     }
 

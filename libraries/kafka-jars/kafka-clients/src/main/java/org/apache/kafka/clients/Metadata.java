@@ -7,7 +7,7 @@ import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
 
 /// The object from which tracing agents read the id of a producer's cluster. It holds no nodes and no topics.
-public final class Metadata implements ClusterResourceListener {
+public class Metadata implements ClusterResourceListener {
     private volatile Cluster cluster = Cluster.empty();
 
     public Cluster fetch() {
