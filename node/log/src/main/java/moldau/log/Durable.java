@@ -105,7 +105,7 @@ final class Durable {
 
     boolean wantsFlush(long nowMs) {
         if (!log.tip.isSettled() || recoveryPoint < log.segments.active().baseOffset) return true;
-        if (log.tier().isStartUnflushed()) return true;
+        if (log.tier().isStartUnflushed() || log.snapshots.owed() != null) return true;
         boolean hasSegmentToLeave = log.settings().tiering().movesOut() && log.segments.count() > 1;
         if (hasSegmentToLeave && !isFlushed(log.segments.active().baseOffset)) return true;
         if (recoveryPoint >= log.endOffset()) return false;
@@ -117,8 +117,9 @@ final class Durable {
         boolean isBehind = log.epochs.isFileBehind(log.endOffset());
         boolean settled =
             recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled();
-        if (settled && !isBehind && !log.tier().isStartUnflushed()) return null;
+        if (settled && !isBehind && !log.tier().isStartUnflushed() && log.snapshots.owed() == null) return null;
         Flush flush = emptyFlush();
+        flush.owed = log.snapshots.owed();
         if (log.tier().isStartUnflushed()) flush.tierStart = log.tier().deletedBefore;
         if (isBehind) flush.epochs = log.epochs.text();
         flush.epochsVersion = log.epochs.version();
@@ -166,6 +167,7 @@ final class Durable {
     /// @return offset before which all is on the platter because of it
     long flushed(Flush flush, long nowMs) {
         if (flush.tierStart != TierStartFile.NONE) log.tier().startFlushed(flush.tierStart, flush.isTierStartStored);
+        if (flush.isOwedStored) log.snapshots.paid(flush.owed);
         if (flush.generation() != generation) return recoveryPoint;
         isFlushOwed = !flush.isComplete();
         if (isFlushOwed) return flush.upTo();

@@ -1,9 +1,9 @@
 package moldau.log;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -49,6 +49,9 @@ public final class Flush {
     private Segment closing;
     ByteBuffer snapshot;
     Path snapshotPath;
+    /// A snapshot of producers to be written, or null; and whether the disk had room for it.
+    Snapshots.Owed owed;
+    boolean isOwedStored;
 
     Flush(Disk disk, Path directory, long upTo, int generation) {
         this.disk = disk;
@@ -113,7 +116,7 @@ public final class Flush {
         prepare();
         try {
             for (Path file : files) sync(file);
-            boolean renamed = epochs != null && syncsEpochs || isTierStartStored;
+            boolean renamed = epochs != null && syncsEpochs || isTierStartStored || isOwedStored;
             if (syncsDirectory || renamed) disk.syncDirectory(directory);
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
@@ -126,6 +129,7 @@ public final class Flush {
         try {
             if (closing != null) close();
             if (tierStart != TierStartFile.NONE) isTierStartStored = TierStartFile.write(disk, directory, tierStart);
+            if (owed != null) writeOwed();
             if (epochs != null) writeEpochs();
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
@@ -145,6 +149,12 @@ public final class Flush {
         } finally {
             bench.close();
         }
+    }
+
+    private void writeOwed() {
+        Path path = SegmentFiles.path(directory, owed.offset(), ProducerSnapshot.SUFFIX);
+        isOwedStored = Snapshots.write(disk, path, owed.state().duplicate());
+        if (isOwedStored) files.add(path);
     }
 
     private void writeEpochs() {

@@ -122,6 +122,7 @@ public final class LogTier {
         history.headMap(log.endOffset()).forEach((start, epoch) -> log.epochs.begin(epoch, start));
         log.epochs.truncateStart(deletedBefore);
         log.snapshots.write(log.bench().disk, log.endOffset(), known);
+        if (!log.snapshots.has(log.endOffset())) log.snapshots.owe(log.endOffset(), known);
         log.knownProducers().are(known);
     }
 

@@ -46,10 +46,26 @@ final class Retention {
     /// The records stay readable, so the earliest offset and its epochs stay too.
     private Removal removeCopied(long nowMs) {
         if (isActiveDue(nowMs)) log.roll(nowMs);
-        Removal removal = retireFirst(copiedAndDue(nowMs));
+        int count = copiedAndDue(nowMs);
+        while (count > 0 && !keepsProducers(segments.get(count).baseOffset)) count--;
+        Removal removal = retireFirst(count);
         assert firstKept() <= Math.max(log.startOffset(), log.tier().copiedEnd()) : "uncopied records leave the disk";
         if (removal != null) log.startHereAt(firstKept());
         return removal;
+    }
+
+    /// Whether the log still knows its producers after a restart if the segments below `offset` leave the disk. A
+    /// transaction that began in those segments can be open at `offset`, and only a snapshot says so afterwards. A roll
+    /// on a full disk writes none, so the segments stay until a flush has made up for it.
+    private boolean keepsProducers(long offset) {
+        // The removal of deleted records must not wait, since it may be what makes room.
+        if (log.snapshots.has(offset) || offset <= log.earliestOffset()) return true;
+        if (log.snapshots.owed() == null) {
+            var producers = new Producers();
+            Opening.loadProducers(log, bench, producers, offset);
+            log.snapshots.owe(offset, producers);
+        }
+        return false;
     }
 
     private long firstKept() {

@@ -16,6 +16,11 @@ import moldau.base.fault.Malformed;
 final class Snapshots {
     private Path directory;
     private final TreeSet<Long> offsets = new TreeSet<>();
+    private Owed owed;
+
+    /// A snapshot that a tiered log needs, and that the disk had no room for when it was due. The next [Flush] writes
+    /// and syncs it.
+    record Owed(long offset, ByteBuffer state) {}
 
     Snapshots(Path directory) {
         this.directory = directory;
@@ -47,6 +52,22 @@ final class Snapshots {
     /// same.
     void write(Disk disk, long offset, Producers producers) {
         if (write(disk, path(offset), ProducerSnapshot.encode(producers))) offsets.add(offset);
+    }
+
+    /// @return null if none is owed
+    Owed owed() {
+        return owed;
+    }
+
+    void owe(long offset, Producers producers) {
+        owed = new Owed(offset, ProducerSnapshot.encode(producers));
+    }
+
+    /// A flush has stored `stored`. It counts unless the log was cut below it meanwhile.
+    void paid(Owed stored) {
+        if (stored != owed) return;
+        offsets.add(stored.offset);
+        owed = null;
     }
 
     /// @return false if the disk is full
@@ -86,6 +107,7 @@ final class Snapshots {
 
     /// Deletes those above `offset`: they speak of what the log has no more.
     void truncateTo(Disk disk, long offset) {
+        if (owed != null && owed.offset > offset) owed = null;
         while (!offsets.isEmpty() && offsets.last() > offset) delete(disk, offsets.last());
     }
 
@@ -107,6 +129,7 @@ final class Snapshots {
 
     /// Renames the one at `offset`, if any, to be deleted later.
     void retire(Disk disk, long offset, List<Path> into) {
+        if (owed != null && owed.offset == offset) owed = null;
         if (!offsets.remove(offset)) return;
         Path retired = SegmentFiles.path(directory, offset,
             ProducerSnapshot.SUFFIX + SegmentFiles.DELETED);
@@ -115,6 +138,7 @@ final class Snapshots {
     }
 
     void retireAll(Disk disk, List<Path> into) {
+        owed = null;
         for (Long offset : List.copyOf(offsets)) retire(disk, offset, into);
     }
 }

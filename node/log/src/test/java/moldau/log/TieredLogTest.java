@@ -2,6 +2,7 @@ package moldau.log;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,11 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import moldau.base.Disk;
 import moldau.base.fault.Malformed;
+import moldau.base.sim.Chance;
+import moldau.base.sim.SimDisk;
 import moldau.log.tier.RemoteRun;
 import moldau.log.tier.RemoteSegment;
+import moldau.log.tier.RemoteSegment.State;
 import moldau.log.tier.SegmentNotes;
 import moldau.log.tier.SegmentObjects;
 import moldau.log.tier.StoreFault;
@@ -27,6 +31,7 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
+import org.junit.jupiter.api.Test;
 import static moldau.log.Written.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -34,13 +39,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.security.KeyPairGenerator;
 
-import org.junit.jupiter.api.Test;
 
-import moldau.base.sim.Chance;
-import moldau.base.sim.SimDisk;
-import moldau.log.tier.RemoteSegment.State;
 
 /// A log and its tier on a store that fails, driven as a leader drives them.
 final class TieredLogTest {
@@ -468,6 +468,44 @@ final class TieredLogTest {
             Log reopened = Written.reopened(after, log.settings(), OpeningHints.unclean(nowMs));
             assertEquals(new Appended.OutOfOrder(30, 99), Written.append(reopened, Written.from(5, 0, 99, "x")));
         }
+    }
+
+    @Test
+    void aTransactionStaysOpenWhenItsSegmentWasClosedOnAFullDiskAndHasLeftIt() {
+        log.settings(TIERED.withTiering(new Tiering(true, true, false, 1, -1, 0, -1)));
+        append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
+        log.roll(nowMs);
+        // What a roll leaves behind when the disk has no room for the snapshot.
+        log.snapshots.truncateTo(disk, 0);
+        log.tier().copiedEnd(1);
+        nowMs += 1000;
+        Written.flush(log);
+
+        log.removeOld(nowMs);
+        assertEquals(0, log.startOffset());
+        assertTrue(log.wantsFlush(nowMs));
+        Written.flush(log);
+        log.removeOld(nowMs);
+
+        assertEquals(1, log.startOffset());
+        disk.cutPower(new Chance(1, "power", 0));
+        Log reopened = Written.reopened(disk, log.settings(), OpeningHints.unclean(nowMs));
+        assertTrue(reopened.producers().hasOpenTransaction(5, (short) 0));
+    }
+
+    @Test
+    void theProducersThatAFullDiskHadNoRoomForAreWrittenByTheNextFlush() {
+        append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
+        ByteBuffer whileOpen = ProducerSnapshot.encode(log.producers());
+        log.truncateFully(10, nowMs);
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes());
+        log.tier().continueFrom(new TreeMap<>(Map.of(0L, 0)), whileOpen);
+        disk.ills().heal();
+
+        Written.flush(log);
+
+        Log reopened = Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs));
+        assertTrue(reopened.producers().hasOpenTransaction(5, (short) 0));
     }
 
     @Test
