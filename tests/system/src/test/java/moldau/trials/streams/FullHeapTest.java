@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import moldau.client.common.serialization.Serdes;
 import moldau.streams.KafkaStreams;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -36,7 +37,7 @@ class FullHeapTest {
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                     Host.class.getName(), lab.address()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
             try {
-                assertTrue(host.waitFor(2, TimeUnit.MINUTES), "it hangs");
+                assertTrue(host.waitFor(4, TimeUnit.MINUTES), "it hangs");
                 assertEquals(0, host.exitValue(), Files.readString(log));
             } finally {
                 host.destroyForcibly();
@@ -45,6 +46,7 @@ class FullHeapTest {
     }
 
     static final class Host {
+        private static final int SHORTAGES_MAX = 10;
         private static volatile Object ballast;
         private static volatile Throwable heard;
         private static volatile Throwable uncaught;
@@ -63,7 +65,8 @@ class FullHeapTest {
             int status = 1;
             try {
                 Lab.untilRunning(streams);
-                fillHeap();
+                // An idle instance may get through one shortage without asking for memory.
+                for (int i = 0; i < SHORTAGES_MAX && streams.state().isRunningOrRebalancing(); i++) fillHeap();
                 Lab.until("failed", () -> streams.state() == KafkaStreams.State.ERROR);
                 assertInstanceOf(OutOfMemoryError.class, heard);
                 assertNull(uncaught);
@@ -77,18 +80,27 @@ class FullHeapTest {
             }
         }
 
+        /// Holds all memory for three seconds, counted from the moment at which not even the smallest array fits.
         private static void fillHeap() {
-            long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
-            for (int size = 1 << 16; System.nanoTime() < untilNanos; ) {
+            long holdNanos = TimeUnit.SECONDS.toNanos(3);
+            long fullNanos = System.nanoTime();
+            boolean isFull = false;
+            for (int size = 1 << 16; !isFull || System.nanoTime() - fullNanos < holdNanos; ) {
                 try {
                     Object[] more = new Object[size];
                     more[0] = ballast;
                     ballast = more;
                 } catch (OutOfMemoryError _) {
+                    if (size == 1 && !isFull) {
+                        isFull = true;
+                        fullNanos = System.nanoTime();
+                    }
                     size = Math.max(1, size / 16);
                 }
             }
             ballast = null;
+            // The instance needs memory to change its state.
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
     }
 }
