@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.trials.nodes.Member.Make;
@@ -86,7 +87,13 @@ class IrregularRequestsTest {
         String topic = it.sample().name().replace('/', '-');
         var ofApache = CompletableFuture.supplyAsync(() -> new Scene(apache, topic, number).play(it));
         Outcome ours = new Scene(moldau, topic, number).play(it);
-        Outcome theirs = ofApache.join();
+        Outcome theirs;
+        try {
+            theirs = ofApache.join();
+        } catch (CompletionException failure) {
+            // Apache Kafka sometimes fails an ordinary request that sets the scene. The next attempt has a new scene.
+            return it + ": Apache could not be asked: " + failure.getCause();
+        }
         if (theirs.isFailure() && !ours.equals(Outcome.SILENT) || theirs.errors().equals(ours.errors())) return null;
         String difference = it + ": Apache " + theirs + ", Moldau " + ours;
         return DELIBERATE.stream().anyMatch(known -> known.matcher(difference).matches()) ? null : difference;
