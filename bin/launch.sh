@@ -172,7 +172,7 @@ launch() {
   find_cache
   find_letters
   # The JVM refuses the cache beside the options of class data sharing.
-  [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOT|ArchiveClasses|DumpLoaded) ]] \
+  [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \
     && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off)
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o
