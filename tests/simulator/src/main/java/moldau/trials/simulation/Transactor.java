@@ -43,6 +43,8 @@ import moldau.wire.message.Request;
 final class Transactor implements Resident {
     private static final long AGAIN_NANOS = 100_000_000L;
     private static final long LINGER_NANOS = 2_000_000_000L;
+    /// A pause that began before the faults ended must be over well before the run has to be settled (I66).
+    private static final long PAUSE_NANOS_MAX = 80_000_000_000L;
     private static final int TIMEOUT_MS = 8000;
     private static final int ONE_IN_LINGERS = 12;
     private static final int ONE_IN_ABORTS = 3;
@@ -152,7 +154,11 @@ final class Transactor implements Resident {
     private long pauseNanos() {
         if (quiet) return 0;
         boolean lingers = chance.below(ONE_IN_LINGERS) == 0;
-        return chance.tail(lingers ? LINGER_NANOS : stage.profile().load().paceMs() * 250_000L);
+        return pauseNanos(lingers ? LINGER_NANOS : stage.profile().load().paceMs() * 250_000L);
+    }
+
+    private long pauseNanos(long typicalNanos) {
+        return Math.min(chance.tail(typicalNanos), PAUSE_NANOS_MAX);
     }
 
     private void add(int partition, Task then) {
@@ -198,7 +204,7 @@ final class Transactor implements Resident {
     private void decide() {
         if (!quiet && chance.below(ONE_IN_WALKS_AWAY) == 0) {
             stage.reached().saw("a transaction was left open");
-            later(chance.tail(LINGER_NANOS), this::init);
+            later(pauseNanos(LINGER_NANOS), this::init);
             return;
         }
         boolean commits = isLast || chance.below(ONE_IN_ABORTS) > 0;
