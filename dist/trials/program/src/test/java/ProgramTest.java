@@ -40,7 +40,7 @@ class ProgramTest {
                 var admin = Admin.create(Map.<String, Object>of("bootstrap.servers", node.bootstrapServers()))) {
             var loggers = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
             var refusal = assertThrows(ExecutionException.class, admin.describeConfigs(List.of(loggers)).all()::get);
-            assertTrue(refusal.getMessage().contains("logback"), refusal.getMessage());
+            assertTrue(refusal.getMessage().contains("Logback"), refusal.getMessage());
         }
     }
 }
