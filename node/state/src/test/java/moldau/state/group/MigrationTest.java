@@ -191,6 +191,22 @@ final class MigrationTest {
         assertEquals("Stable", stage.state());
     }
 
+    @Test
+    void partitionsThatADowngradeLeftWithoutAReaderAreAssignedAfterARestart() {
+        String classic = classicMember("orders-0 orders-1 orders-2");
+        m1.join("orders");
+        assertEquals(2, rejoin(classic, "").generationId());
+        assertEquals("orders-0 orders-1", sync(classic, 2));
+        m1.leave();
+        stage.restart();
+
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, stage.beat(classic, 2));
+        assertEquals(3, rejoin(classic, "orders-0 orders-1").generationId());
+        sync(classic, 3);
+        stage.restart();
+        assertEquals("Stable", stage.state());
+    }
+
     /// The process ends before they have rebalanced: what another still reads is nobody else's (I54).
     @Test
     void aDowngradedGroupIsAssignedWhatItsMembersHold() {

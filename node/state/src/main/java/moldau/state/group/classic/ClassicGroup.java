@@ -22,6 +22,10 @@ import moldau.wire.record.GroupMetadataValue;
 /// Only `apply` changes what the log knows. The other methods change what a rebalance is made of,
 /// which is never logged until its end.
 public final class ClassicGroup implements Group {
+    /// Takes the place of the timestamp in a record that leaves partitions without a reader. The record has no other
+    /// field for saying that a rebalance is due, and the timestamp only matters once the group is empty.
+    public static final long REBALANCE_IS_DUE = -2;
+
     private final String id;
 
     private String protocolType = "";
@@ -104,7 +108,7 @@ public final class ClassicGroup implements Group {
         return memberId.equals(leader);
     }
 
-    /// When it came into the state that is logged, -1 if unknown.
+    /// When it came into the state that is logged, negative if unknown.
     public long stateSinceWallMs() {
         return stateSinceWallMs;
     }

@@ -2,6 +2,7 @@ package moldau.state.group.consumer;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import moldau.base.fault.Malformed;
 import moldau.state.group.classic.ClassicGroup;
@@ -15,6 +16,7 @@ import moldau.state.group.common.Groups;
 import moldau.state.group.common.Records;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
+import moldau.wire.Uuid;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.Protocol;
 import moldau.wire.record.GroupMetadataValue;
 
@@ -106,9 +108,26 @@ public final class Downgrades {
                 .withGeneration(epoch)
                 .withProtocol(protocol)
                 .withLeader(left.getFirst().id())
-                .withCurrentStateTimestamp(wallMs)
+                .withCurrentStateTimestamp(coverAllPartitions(left) ? wallMs : ClassicGroup.REBALANCE_IS_DUE)
                 .withMembers(members)));
         return records;
+    }
+
+    /// Whether each partition of the members' topics has a reader among them.
+    private boolean coverAllPartitions(List<ConsumerMember> members) {
+        var names = new HashSet<String>();
+        var read = new Held.Growing();
+        for (ConsumerMember each : members) {
+            names.addAll(each.profile().topics());
+            read.add(each.standing().occupied());
+        }
+        Held held = read.build();
+        for (String name : names) {
+            Uuid id = topics.id(name);
+            if (id.isZero()) continue;
+            for (int i = 0; i < topics.partitionCount(name); i++) if (!held.contains(id, i)) return false;
+        }
+        return true;
     }
 
     /// The group has just become a classic one: its members, whose other protocols no record holds,
