@@ -81,6 +81,10 @@ final class Appends {
                     "a transaction without a transactional id");
             return;
         }
+        if (!shard.loadProducers(partition)) {
+            refuse(part, partition, Errors.KAFKA_STORAGE_ERROR, null);
+            return;
+        }
         ProducerStamp head = part.stamp();
         if (partition.log().producers().hasOpenTransaction(head.producerId(), head.epoch())) {
             admitted(part, partition, records);

@@ -62,6 +62,7 @@ public final class DescribeProducers implements Handler {
         Partition partition = shard.partition(topic, index);
         short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, true);
         if (wrong != Errors.NONE) return refused(wrong, null, index);
+        if (!shard.loadProducers(partition)) return refused(Errors.KAFKA_STORAGE_ERROR, null, index);
         var producers = new ArrayList<DescribeProducersResponse.Producer>();
         partition.log().producers().forEach(each -> producers.add(
                 new DescribeProducersResponse.Producer(each.producerId(), each.epoch(),

@@ -56,7 +56,7 @@ final class GroupOffsets {
         routing.<TxnOffsetCommitResponse>ask(request, body.groupId(),
                 (shard, index, next) -> {
                     Partition partition = shard.partition(CoordinatorTopics.OFFSETS, index);
-                    if (partition == null || !partition.isLeader()) {
+                    if (partition == null || !partition.isLeader() || !shard.loadProducers(partition)) {
                         refuse.accept(Errors.NOT_COORDINATOR);
                         return;
                     }

@@ -92,6 +92,7 @@ public final class WriteTxnMarkers implements Handler {
         Partition partition = shard.partition(topic, index);
         short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, false);
         if (wrong == Errors.NONE && !partition.leading().hasEnoughInSync()) wrong = Errors.NOT_ENOUGH_REPLICAS;
+        if (wrong == Errors.NONE && !shard.loadProducers(partition)) wrong = Errors.KAFKA_STORAGE_ERROR;
         if (wrong != Errors.NONE) {
             error.accept(wrong);
             return;

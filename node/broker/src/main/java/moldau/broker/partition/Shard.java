@@ -307,6 +307,19 @@ public final class Shard {
         broken(partition.directory(), failure);
     }
 
+    /// Makes sure that the producers of a partition are in memory: their first use after a restart reads a snapshot.
+    ///
+    /// @return false if the disk failed, which has then been reported
+    public boolean loadProducers(Partition partition) {
+        try {
+            partition.log().producers();
+            return true;
+        } catch (DiskFault fault) {
+            broken(partition, fault);
+            return false;
+        }
+    }
+
     public void broken(LogDir directory, RuntimeException failure) {
         if (!(failure instanceof DiskFault)) throw failure;
         brokenDirectories.accept(directory, failure);
