@@ -329,7 +329,10 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         expiryDeadlineMs = nowMs + limits.retentionCheckMs();
         for (Group each : groups.all()) {
             switch (each) {
-                case ClassicGroup group -> rebalances.activate(group, nowMs);
+                case ClassicGroup group -> {
+                    group.members().forEach(member -> member.renew(nowMs));
+                    downgrades.resume(group, new Turn(nowMs, nowMs + wallAheadMs));
+                }
                 case ConsumerGroup group -> group.activate(nowMs, consumerLimits.of(group.id()));
                 case ShareGroup group -> shareMembers.activate(group, nowMs);
                 case StreamsGroup group -> streamsMembers.activate(group, nowMs);

@@ -14,6 +14,9 @@ import moldau.state.group.streams.StreamsGroup;
 /// make what Kafka calls a simple group: classic, empty, without a protocol type.
 final class GroupReplay {
     private final Groups groups;
+    /// The group of the previous record if that was a tombstone of a consumer group, or null. A downgrade is one batch
+    /// of such tombstones followed by the record of the classic group.
+    private String endedConsumerGroup;
 
     GroupReplay(Groups groups) {
         this.groups = groups;
@@ -21,6 +24,8 @@ final class GroupReplay {
 
     void apply(GroupRecord.Classic record) {
         String id = record.key().group();
+        boolean isDowngrade = id.equals(endedConsumerGroup);
+        endedConsumerGroup = null;
         if (record.value() == null) {
             if (groups.get(id, ClassicGroup.class) != null) groups.remove(id);
             return;
@@ -31,10 +36,12 @@ final class GroupReplay {
             groups.put(group);
         }
         group.apply(record.value());
+        group.justDowngraded(isDowngrade);
     }
 
     /// A group that is known by its offsets only gives way: its members were not there yet.
     void apply(GroupRecord.Consumer record) {
+        endedConsumerGroup = GroupRecords.isTombstone(record) ? record.group() : null;
         ConsumerGroup group = groups.get(record.group(), ConsumerGroup.class);
         if (group == null) {
             if (GroupRecords.isTombstone(record)

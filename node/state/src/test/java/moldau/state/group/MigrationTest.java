@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.state.group.common.GroupRecord;
 import moldau.state.group.consumer.ConsumerLimits;
 import moldau.state.group.consumer.ConsumerProtocol;
 import moldau.wire.Errors;
@@ -181,30 +182,38 @@ final class MigrationTest {
     }
 
     @Test
-    void aDowngradedGroupIsClassicAfterARestart() {
+    void aDowngradedGroupRebalancesAfterARestartUntilItHasDoneSoOnce() {
         String classic = classicMember("orders-0 orders-1 orders-2");
         m1.join("orders");
         m1.leave();
         stage.restart();
 
-        assertEquals(Errors.NONE, stage.beat(classic, 2));
+        assertEquals("PreparingRebalance", stage.state());
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, stage.beat(classic, 2));
+        assertEquals(classic, rejoin(classic, "orders-0 orders-1 orders-2").leader());
+        var all = new SyncGroupRequest.Assignment(classic, assignment("orders-0 orders-1 orders-2"));
+        stage.sync(syncing(classic, 3).withAssignments(List.of(all)));
+        stage.restart();
+
+        assertEquals(Errors.NONE, stage.beat(classic, 3));
         assertEquals("Stable", stage.state());
     }
 
     @Test
-    void partitionsThatADowngradeLeftWithoutAReaderAreAssignedAfterARestart() {
+    void thePartitionsOfAnExpiredMemberAreNotForgottenWhenTheCoordinatorMovesDuringTheDowngrade() {
         String classic = classicMember("orders-0 orders-1 orders-2");
         m1.join("orders");
-        assertEquals(2, rejoin(classic, "").generationId());
+        rejoin(classic, "");
         assertEquals("orders-0 orders-1", sync(classic, 2));
-        m1.leave();
+        m1.beat();
+        for (int i = 0; i < 2; i++) {
+            stage.pass(SESSION_MS / 2);
+            stage.beat(classic, 2);
+        }
         stage.restart();
 
+        assertEquals("orders-0 orders-1", recorded(classic));
         assertEquals(Errors.REBALANCE_IN_PROGRESS, stage.beat(classic, 2));
-        assertEquals(3, rejoin(classic, "orders-0 orders-1").generationId());
-        sync(classic, 3);
-        stage.restart();
-        assertEquals("Stable", stage.state());
     }
 
     /// The process ends before they have rebalanced: what another still reads is nobody else's (I54).
@@ -219,8 +228,9 @@ final class MigrationTest {
         m1.leave();
         stage.restart();
 
-        assertEquals("", sync(waits, 2));
-        assertEquals("orders-0 orders-1 orders-2", sync(has, 2));
+        assertEquals("", recorded(waits));
+        assertEquals("orders-0 orders-1 orders-2", recorded(has));
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, stage.sync(syncing(waits, 2)).answer().errorCode());
     }
 
     @Test
@@ -232,7 +242,7 @@ final class MigrationTest {
         m1.leave();
         stage.restart();
 
-        assertEquals("orders-0 orders-1 orders-2", sync(classic, 2));
+        assertEquals("orders-0 orders-1 orders-2", recorded(classic));
     }
 
     /// A rebalance that begins before the last one is complete takes all assignments, of which
@@ -355,8 +365,19 @@ final class MigrationTest {
     private String sync(String memberId, int generation) {
         SyncGroupResponse answer = stage.sync(syncing(memberId, generation)).answer();
         assertEquals(Errors.NONE, answer.errorCode());
+        return words(answer.assignment());
+    }
+
+    /// What the last record of the log, which is that of a classic group, assigns to a member.
+    private String recorded(String memberId) {
+        var record = (GroupRecord.Classic) stage.log.records.getLast();
+        return words(record.value().members().stream().filter(each -> each.memberId().equals(memberId))
+                .findFirst().orElseThrow().assignment());
+    }
+
+    private static String words(byte[] assignment) {
         var words = new ArrayList<String>();
-        for (var topic : ConsumerProtocol.assignment(answer.assignment()).assignedPartitions()) {
+        for (var topic : ConsumerProtocol.assignment(assignment).assignedPartitions()) {
             for (int each : topic.partitions()) words.add(topic.topic() + "-" + each);
         }
         return String.join(" ", words);

@@ -22,10 +22,6 @@ import moldau.wire.record.GroupMetadataValue;
 /// Only `apply` changes what the log knows. The other methods change what a rebalance is made of,
 /// which is never logged until its end.
 public final class ClassicGroup implements Group {
-    /// Takes the place of the timestamp in a record that leaves partitions without a reader. The record has no other
-    /// field for saying that a rebalance is due, and the timestamp only matters once the group is empty.
-    public static final long REBALANCE_IS_DUE = -2;
-
     private final String id;
 
     private String protocolType = "";
@@ -34,6 +30,7 @@ public final class ClassicGroup implements Group {
     private String leader;
     private long stateSinceWallMs = -1;
     private boolean logged;
+    private boolean isJustDowngraded;
 
     private GroupState state = GroupState.EMPTY;
     private final Map<String, Member> members = new LinkedHashMap<>();
@@ -108,7 +105,7 @@ public final class ClassicGroup implements Group {
         return memberId.equals(leader);
     }
 
-    /// When it came into the state that is logged, negative if unknown.
+    /// When it came into the state that is logged, -1 if unknown.
     public long stateSinceWallMs() {
         return stateSinceWallMs;
     }
@@ -116,6 +113,15 @@ public final class ClassicGroup implements Group {
     /// Whether the log holds the group's key: if not, it is known by its offsets only.
     public boolean isLogged() {
         return logged;
+    }
+
+    /// Whether the last record of the group is the one that made it from a consumer group.
+    public boolean isJustDowngraded() {
+        return isJustDowngraded;
+    }
+
+    public void justDowngraded(boolean is) {
+        isJustDowngraded = is;
     }
 
     public Collection<Member> members() {

@@ -35,15 +35,6 @@ public final class Rebalances {
         }
     }
 
-    /// The coordinator has loaded the group. Every member has one session timeout to show that it lives, and a
-    /// rebalance that the last coordinator left due begins again.
-    public void activate(ClassicGroup group, long nowMs) {
-        for (Member each : group.members()) each.renew(nowMs);
-        if (!group.is(STABLE) || group.stateSinceWallMs() != ClassicGroup.REBALANCE_IS_DUE) return;
-        group.prepare();
-        group.clock.begin(nowMs, group.rebalanceTimeoutMs());
-    }
-
     private void prepare(ClassicGroup group, Turn turn) {
         if (group.is(COMPLETING)) {
             for (Member each : group.members()) {

@@ -2,7 +2,6 @@ package moldau.state.group.consumer;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import moldau.base.fault.Malformed;
 import moldau.state.group.classic.ClassicGroup;
@@ -12,11 +11,11 @@ import moldau.state.group.classic.Subscriptions;
 import moldau.state.group.common.Alarms;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.GroupState;
 import moldau.state.group.common.Groups;
 import moldau.state.group.common.Records;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
-import moldau.wire.Uuid;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.Protocol;
 import moldau.wire.record.GroupMetadataValue;
 
@@ -108,26 +107,9 @@ public final class Downgrades {
                 .withGeneration(epoch)
                 .withProtocol(protocol)
                 .withLeader(left.getFirst().id())
-                .withCurrentStateTimestamp(coverAllPartitions(left) ? wallMs : ClassicGroup.REBALANCE_IS_DUE)
+                .withCurrentStateTimestamp(wallMs)
                 .withMembers(members)));
         return records;
-    }
-
-    /// Whether each partition of the members' topics has a reader among them.
-    private boolean coverAllPartitions(List<ConsumerMember> members) {
-        var names = new HashSet<String>();
-        var read = new Held.Growing();
-        for (ConsumerMember each : members) {
-            names.addAll(each.profile().topics());
-            read.add(each.standing().occupied());
-        }
-        Held held = read.build();
-        for (String name : names) {
-            Uuid id = topics.id(name);
-            if (id.isZero()) continue;
-            for (int i = 0; i < topics.partitionCount(name); i++) if (!held.contains(id, i)) return false;
-        }
-        return true;
     }
 
     /// The group has just become a classic one: its members, whose other protocols no record holds,
@@ -140,6 +122,12 @@ public final class Downgrades {
         goOn(group, turn);
         rebalances.membersChanged(group, turn);
         alarms.watch(group);
+    }
+
+    /// Begins the rebalance again if the last record of the group is its downgrade. That record is loaded as a stable
+    /// group, in which nobody would ever be assigned the partitions of the members that left.
+    public void resume(ClassicGroup group, Turn turn) {
+        if (group.is(GroupState.STABLE) && group.isJustDowngraded()) begin(group, turn);
     }
 
     /// The group has just become a classic one, and everybody has what is its own.
