@@ -25,6 +25,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waiter;
+import moldau.log.Appended;
 import moldau.log.Log;
 import moldau.log.Origin;
 import moldau.log.tier.RemoteRun;
@@ -94,8 +95,12 @@ public final class DeadLetterSender implements Component {
         var parcel = new Parcel(source, group, terms, dead, sent);
         int leaderEpoch = source.leaderEpoch();
         shard.loop().insist(() -> {
-            if (!isStopped && source.leaderEpoch() == leaderEpoch) send(parcel);
+            if (isLed(parcel, leaderEpoch)) send(parcel);
         });
+    }
+
+    private boolean isLed(Parcel parcel, int leaderEpoch) {
+        return !isStopped && parcel.source.leaderEpoch() == leaderEpoch;
     }
 
     private void send(Parcel parcel) {
@@ -115,7 +120,7 @@ public final class DeadLetterSender implements Component {
                 .get(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
             drop(parcel, "it needs errors.deadletterqueue.group.enable=true");
         } else {
-            produce(parcel, topic);
+            produce(parcel, topic, configs.of(topic.name(), shard.image()).rules().batchBytesMax());
         }
     }
 
@@ -134,12 +139,14 @@ public final class DeadLetterSender implements Component {
         });
     }
 
-    private void produce(Parcel parcel, TopicImage topic) {
+    /// Only the leader of the topic knows how large a batch it takes: its segments may be smaller than the limit of a
+    /// batch, and its own settings may differ from ours. So a batch that is too large is halved until it fits.
+    private void produce(Parcel parcel, TopicImage topic, int bytesMax) {
         int index = parcel.source.name().partition() % topic.partitionCount();
         int leader = topic.partition(index).leader();
         Letters letters;
         try {
-            letters = write(parcel, configs.of(topic.name(), shard.image()).rules().batchBytesMax());
+            letters = write(parcel, bytesMax);
         } catch (DiskFault | Malformed _) {
             again(parcel, Errors.KAFKA_STORAGE_ERROR);
             return;
@@ -148,9 +155,14 @@ public final class DeadLetterSender implements Component {
             again(parcel, Errors.NONE);
             return;
         }
+        int bytes = letters.batch.remaining();
+        int leaderEpoch = parcel.source.leaderEpoch();
         Consumer<Short> outcome = error -> shard.loop().insist(() -> {
+            // A batch above its own limit holds one letter without a copy, which cannot become smaller.
+            boolean canShrink = isTooLarge(error) && bytes <= bytesMax;
             if (error == Errors.NONE) parcel.sent.accept(letters.last);
-            else if (isFinal(error)) drop(parcel, Errors.message(error));
+            else if (canShrink && isLed(parcel, leaderEpoch)) produce(parcel, topic, bytes / 2);
+            else if (!canShrink && isFinal(error)) drop(parcel, Errors.message(error));
             else again(parcel, error);
         });
         if (brokers.isSelf(leader)) {
@@ -166,8 +178,11 @@ public final class DeadLetterSender implements Component {
     }
 
     private static boolean isFinal(short error) {
-        return error == Errors.INVALID_RECORD || error == Errors.MESSAGE_TOO_LARGE
-                || error == Errors.RECORD_LIST_TOO_LARGE;
+        return error == Errors.INVALID_RECORD || isTooLarge(error);
+    }
+
+    private static boolean isTooLarge(short error) {
+        return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
     }
 
     /// On the partition's loop.
@@ -178,9 +193,11 @@ public final class DeadLetterSender implements Component {
             return;
         }
         Shard shard = partition.shard();
-        if (!(new Validation().validate(batch, partition.rules(), PRODUCE_VERSION, shard.clock().wallMs())
-                instanceof Validated.Accepted accepted)) {
-            outcome.accept(Errors.INVALID_RECORD);
+        Validated validated =
+                new Validation().validate(batch, partition.rules(), PRODUCE_VERSION, shard.clock().wallMs());
+        if (!(validated instanceof Validated.Accepted accepted)) {
+            short error = ((Validated.Rejected) validated).error();
+            outcome.accept(isTooLarge(error) ? error : Errors.INVALID_RECORD);
             return;
         }
         try {
@@ -188,7 +205,11 @@ public final class DeadLetterSender implements Component {
                     accepted.buffer().limit(accepted.position() + accepted.size()).position(accepted.position()),
                     Origin.CLIENT);
             shard.writeGathered();
-            if (appended instanceof moldau.log.Appended.At at && at.lastOffset() < partition.log().endOffset()) {
+            if (appended == Appended.Refused.LARGER_THAN_SEGMENT || appended == Appended.Refused.TOO_LARGE) {
+                outcome.accept(Errors.RECORD_LIST_TOO_LARGE);
+                return;
+            }
+            if (appended instanceof Appended.At at && at.lastOffset() < partition.log().endOffset()) {
                 partition.whenCommitted(at.lastOffset() + 1, new Outcome(outcome));
                 return;
             }

@@ -99,6 +99,27 @@ class ShareGroupsTest {
     }
 
     @Test
+    void deadLettersThatDoNotFitIntoOneSegmentAreWrittenInSmallerBatches() throws Exception {
+        create("bulky", 1, "errors.deadletterqueue.topic.name=dlq.small",
+                "errors.deadletterqueue.copy.record.enable=true");
+        admin.createTopics(List.of(new NewTopic("dlq.small", 1, (short) 1).configs(
+                Map.of("errors.deadletterqueue.group.enable", "true", "internal.segment.bytes", "2000")))).all().get();
+        send("bulky", "a".repeat(900), "b".repeat(900), "c".repeat(900), "d".repeat(5000));
+        try (var worker = worker("bulky")) {
+            for (int rejected = 0; rejected < 4; worker.commitSync()) {
+                for (var each : take(worker)) {
+                    worker.acknowledge(each, AcknowledgeType.REJECT);
+                    rejected++;
+                }
+            }
+        }
+
+        while (progress("bulky").startOffset() < 4) Thread.sleep(10);
+        var letters = new TopicPartition("dlq.small", 0);
+        assertEquals(4, admin.listOffsets(Map.of(letters, OffsetSpec.latest())).all().get().get(letters).offset());
+    }
+
+    @Test
     void deadLettersThatWaitGoToTheTopicThatTheGroupNamesInstead() throws Exception {
         // One node cannot make this topic with two replicas, so its letters wait.
         create("stuck", 1, "errors.deadletterqueue.topic.name=dlq.never");
