@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +65,27 @@ class ConsumerTest {
         assertTrue(universe.runUntil(this::poll, 60 * SECOND));
 
         assertEquals(List.of("v"), read);
+    }
+
+    @Test
+    void aCorruptBatchIsFetchedAgainAndNeverSkipped() {
+        ByteBuffer intact = topic.batch;
+        topic.batch = ByteBuffer.allocate(intact.remaining()).put(intact.duplicate()).flip();
+        topic.batch.put(topic.batch.limit() - 2, (byte) 'w');
+
+        Refused refused = assertThrows(Refused.class, this::pollForAMinute);
+        assertEquals(Errors.CORRUPT_MESSAGE, refused.code());
+        assertEquals(0, consumer.position(FIRST));
+
+        topic.batch = intact;
+        pollForAMinute();
+        assertEquals(List.of("v"), read);
+    }
+
+    /// A backoff ends without an event, so the consumer is also polled once a second.
+    private void pollForAMinute() {
+        for (int i = 1; i <= 60; i++) universe.after(i * SECOND, () -> {});
+        universe.runUntil(this::poll, 60 * SECOND);
     }
 
     @Test
