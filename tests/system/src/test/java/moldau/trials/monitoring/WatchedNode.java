@@ -15,6 +15,7 @@ import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.server.Server;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.NodeLoops;
 
 /// A server with something to tell: a topic of ten old records, and a group with a member that has read four, of which
 /// the node had warned when it ran last.
@@ -28,7 +29,7 @@ final class WatchedNode implements AutoCloseable {
         Files.writeString(data.resolve("moldau.warnings"), "group-falls-behind -1 0 readers Behind\n");
         server = Server.startDevelopment(Map.of("log.dirs", data.toString(), "offsets.topic.num.partitions", "1",
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next(),
-                "moldau.http.listeners", "http://127.0.0.1:0"));
+                "moldau.http.listeners", "http://127.0.0.1:0", "moldau.loops", "" + NodeLoops.COUNT));
         var connection = Map.of("bootstrap.servers", server.bootstrapServers());
         try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
             admin.createTopic(new Admin.NewTopic("clicks", 1, (short) 1, Map.of()), false);

@@ -22,6 +22,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
 import moldau.server.Server;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.NodeLoops;
 import moldau.wire.batch.Header;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -48,7 +49,8 @@ class RegistryClientsTest {
         address = "http://127.0.0.1:" + FreePort.next();
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", home.resolve("data").toString(), "moldau.http.listeners", "http://127.0.0.1:0",
-                "moldau.registry.listeners", address, "moldau.durability", "replicated"));
+                "moldau.registry.listeners", address, "moldau.durability", "replicated",
+                "moldau.loops", "" + NodeLoops.COUNT));
         registry = new RegistryClient(new RemoteRegistry(address));
     }
 

@@ -28,7 +28,7 @@ public final class JavaCommand {
     ///
     /// @param options of its virtual machine
     public static List<String> server(List<String> options, String... words) {
-        return moldau("server", options, words);
+        return moldau("server", Stream.concat(Stream.of(NodeLoops.jvmOption()), options.stream()).toList(), words);
     }
 
     /// `moldau WORDS`, for any other command.

@@ -67,7 +67,7 @@ public final class RunningNode implements AutoCloseable {
 
     RunningNode start() {
         NodeSettings read = ((NodeSettings.Read.Good) NodeSettings.read(settings)).node();
-        world = new OsWorld(OsWorld.Options.standard());
+        world = NodeLoops.world(read);
         try {
             format(read);
             node = Node.start(world, read, "");

@@ -9,10 +9,11 @@ import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.NodeLoops;
 
 /// A node of ours in this process, for one side of a comparison.
 public final class LoneNode implements AutoCloseable {
-    private final OsWorld world = new OsWorld(OsWorld.Options.standard());
+    private final OsWorld world;
     private final Node node;
 
     public LoneNode(Path dir, Map<String, String> more) {
@@ -23,7 +24,9 @@ public final class LoneNode implements AutoCloseable {
                 "moldau.durability", "replicated",
                 "offsets.topic.num.partitions", "3"));
         changes.putAll(more);
-        node = Node.start(world, ((NodeSettings.Read.Good) NodeSettings.development(changes)).node(), "");
+        NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(changes)).node();
+        world = NodeLoops.world(settings);
+        node = Node.start(world, settings, "");
     }
 
     public String address() {
