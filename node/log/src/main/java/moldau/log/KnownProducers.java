@@ -65,7 +65,9 @@ final class KnownProducers {
 
     /// Forgets what was noted of batches from `end` on that were not written.
     void revert(long end) {
-        if (producers != null) producers.revert(end);
+        if (producers == null) return;
+        if (producers.isResetGathered()) reload();
+        else producers.revert(end);
     }
 
     void expire(long nowMs, long expirationMs) {

@@ -334,6 +334,13 @@ public final class Log {
         if (epoch > epochs.latest()) epochs.begin(epoch, tip.endOffset());
     }
 
+    /// The largest timestamp in the last segment that has one; -1 if there is none.
+    public long newestTimestamp() {
+        long newest = -1;
+        for (int i = segments.count() - 1; i >= 0 && newest < 0; i--) newest = segments.get(i).maxTimestamp(bench);
+        return newest;
+    }
+
     /// The newest epoch known; -1 if none.
     public int latestEpoch() {
         return epochs.latest();

@@ -11,6 +11,7 @@ import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
+import moldau.wire.batch.ProducerReset;
 
 /// Opens one log from its files. Blocks; used once, on any thread.
 ///
@@ -490,7 +491,7 @@ final class Opening {
             int start = from <= segment.baseOffset ? 0 : segment.find(bench, from, size);
             BatchScan scan = segment.scan(bench, start, size);
             while (scan.next() && scan.batch().baseOffset() < upTo) {
-                if (!scan.batch().hasProducerId()) continue;
+                if (!scan.batch().hasProducerId() && !ProducerReset.is(scan.batch())) continue;
                 if (scan.batch().isControl()) scan.load();
                 producers.take(scan.batch());
                 producers.keep();

@@ -6,6 +6,7 @@ import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.ControlType;
 import moldau.wire.batch.EndMarker;
+import moldau.wire.batch.ProducerReset;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Sequence;
 
@@ -30,6 +31,7 @@ public final class Producers {
     private boolean[] wasNew = new boolean[0];
     private Producer[] changed = new Producer[0];
     private int changes;
+    private boolean isResetGathered;
 
     Producers() {}
 
@@ -138,6 +140,7 @@ public final class Producers {
     ///
     /// @return the transaction it aborted, or null
     AbortedTransaction take(Batch batch) {
+        if (ProducerReset.is(batch)) forgetAll();
         if (!batch.hasProducerId()) return null;
         if (batch.isControl()) return takeMarker(batch);
         Producer producer = changing(batch.producerId());
@@ -149,6 +152,20 @@ public final class Producers {
         boolean begins = batch.isTransactional() && batch.recordCount() > 0 && producer.transactionStart < 0;
         if (begins) opened(producer, batch.baseOffset());
         return null;
+    }
+
+    /// Transactions that have ended still hold back the last stable offset until their markers are committed.
+    private void forgetAll() {
+        slots = new Producer[SLOTS_MIN];
+        count = 0;
+        keep();
+        transactions.revert(Long.MAX_VALUE);
+        isResetGathered = true;
+    }
+
+    /// Whether [#revert] cannot restore the state, because a [ProducerReset] is among the gathered batches.
+    boolean isResetGathered() {
+        return isResetGathered;
     }
 
     private AbortedTransaction takeMarker(Batch batch) {
@@ -192,6 +209,7 @@ public final class Producers {
     void keep() {
         changes = 0;
         gather++;
+        isResetGathered = false;
     }
 
     /// What was gathered will not be written: the log ends at `endOffset`.

@@ -7,6 +7,7 @@ import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.ProducerReset;
 
 /// Where a log grows: gathers batches, writes them together, begins new segments.
 ///
@@ -33,6 +34,9 @@ final class Tip {
     private int written;
     /// Something gathered since the last [#write] was taken back.
     private boolean lost;
+    /// The last batch is a [ProducerReset]. Apache Kafka ignores that batch, but it does read the snapshot of producers
+    /// that the next segment begins with.
+    private boolean followsReset;
     /// Times that something was cut off, and how many of them are on the platter: bytes cut off may
     /// else be back after a power failure.
     private int cuts;
@@ -187,7 +191,8 @@ final class Tip {
     private void take(Batch batch) {
         Segment active = segments.active();
         active.note(log.bench(), batch, log.settings().indexIntervalBytes());
-        if (batch.hasProducerId()) {
+        followsReset = ProducerReset.is(batch);
+        if (batch.hasProducerId() || followsReset) {
             AbortedTransaction aborted = log.producers().take(batch);
             if (aborted != null) active.noteAborted(log.bench(), aborted);
         }
@@ -205,7 +210,7 @@ final class Tip {
         int size = active.size(log.bench());
         boolean isDue = size > 0 && (size > log.settings().segmentBytes() - bytes
             || isAged(at.appendTimeMs >= 0 ? nowMs : Math.max(first.maxTimestamp(), -1), nowMs)
-            || isIndexFull(active));
+            || isIndexFull(active) || followsReset);
         // No record is smaller than a byte; a batch that compaction emptied may be.
         long end = baseOffset + Math.max(first.lastOffsetDelta(), bytes);
         boolean rolls = isDue && isSettled()

@@ -48,6 +48,12 @@ final class Appends {
                     : LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false), null);
             return;
         }
+        if (partition.mirror() != null) {
+            // A topic that is closing will be writable in a moment, so its producers get an error that they retry.
+            short code = partition.mirror().isClosing() ? Errors.NOT_ENOUGH_REPLICAS : Errors.POLICY_VIOLATION;
+            refuse(part, partition, code, partition.mirror().refusal());
+            return;
+        }
         if (part.wantsAll() && !partition.leading().hasEnoughInSync()) {
             refused.notInSync(partition);
             refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, null);

@@ -68,6 +68,7 @@ public final class DeleteRecords implements Handler {
                 shard, partition, topic, row.partitionIndex(), LeaderCheck.ANY_EPOCH, false);
         if (wrong != Errors.NONE) return wrong;
         if (CoordinatorTopics.has(topic)) return Errors.INVALID_TOPIC_EXCEPTION;
+        if (partition.mirror() != null) return Errors.POLICY_VIOLATION;
         LogSettings settings = partition.log().settings();
         if (settings.compacts() && !settings.deletes()) return Errors.POLICY_VIOLATION;
         long highWatermark = partition.log().highWatermark();

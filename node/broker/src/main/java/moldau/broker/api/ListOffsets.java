@@ -101,7 +101,9 @@ public final class ListOffsets implements Handler {
                     slot.put(error(row, notAvailable(asked)));
                     return;
                 }
-                slot.put(position(row, visible, epoch(asked, partition.knownEpoch())));
+                // Clients check their position against this epoch later, so it must be one that the log has.
+                int epoch = partition.copiesFromSource() ? log.epochAt(visible - 1) : partition.knownEpoch();
+                slot.put(position(row, visible, epoch(asked, epoch)));
                 return;
             }
             case (int) EARLIEST -> {

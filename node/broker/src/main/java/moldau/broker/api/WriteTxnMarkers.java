@@ -91,6 +91,11 @@ public final class WriteTxnMarkers implements Handler {
     private void write(Shard shard, String topic, int index, Marker marker, Consumer<Short> error) {
         Partition partition = shard.partition(topic, index);
         short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, false);
+        if (wrong == Errors.NONE && partition.mirror() != null) {
+            // The transaction is from before a failback. The source's markers end it here, not this cluster's.
+            error.accept(Errors.NONE);
+            return;
+        }
         if (wrong == Errors.NONE && !partition.leading().hasEnoughInSync()) wrong = Errors.NOT_ENOUGH_REPLICAS;
         if (wrong == Errors.NONE && !shard.loadProducers(partition)) wrong = Errors.KAFKA_STORAGE_ERROR;
         if (wrong != Errors.NONE) {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.ConfigEntry.Synonym;
+import moldau.wire.mirror.MirrorDefinition;
 
 /// What the file, the whole cluster and this broker say about one node's settings, and what holds:
 /// the broker's own dynamic value over the cluster's over the file's over the default. Immutable;
@@ -117,6 +118,7 @@ public final class ConfigLayers {
     static Setting<?> settingOf(String key) {
         if (BrokerSettings.TABLE.has(key)) return BrokerSettings.TABLE.get(key);
         if (ReplicationSettings.THROTTLES.has(key)) return ReplicationSettings.THROTTLES.get(key);
+        if (MirrorDefinition.isShown(key)) return Setting.ofString(key, "");
         String plain = withoutListener(key);
         return BrokerSettings.TABLE.has(plain) ? BrokerSettings.TABLE.get(plain) : null;
     }

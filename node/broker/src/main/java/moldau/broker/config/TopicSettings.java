@@ -11,6 +11,7 @@ import java.util.List;
 import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
+import moldau.wire.mirror.TopicMirror;
 
 /// Settings of one topic, in the order in which their mistakes are looked for.
 /// What a topic does not set comes from the broker: [TopicSynonyms].
@@ -157,6 +158,31 @@ public final class TopicSettings {
     public static final Setting<List<String>> MOLDAU_SCHEMA_REQUIRED =
             TABLE.add(ofList("moldau.schema.required").items("key", "value").internal()
                     .note("Which parts of a record must carry the id of a registered schema: key, value, or both."));
+
+    public static final Setting<String> MOLDAU_MIRROR =
+            TABLE.add(ofString(TopicMirror.NAME, "").internal()
+                    .note("The mirror that copies the topic from another cluster. The mirror sets it."));
+    public static final Setting<String> MOLDAU_MIRROR_SOURCE_ID =
+            TABLE.add(ofString(TopicMirror.SOURCE_ID, "").internal()
+                    .note("The id of the topic at the mirror's source. The mirror sets it."));
+    public static final Setting<Long> MOLDAU_MIRROR_SINCE_MS =
+            TABLE.add(ofLong(TopicMirror.SINCE_MS, 0).internal()
+                    .note("When the mirror began to copy the topic. The mirror sets it."));
+    public static final Setting<String> MOLDAU_MIRROR_STARTS =
+            TABLE.add(ofString(TopicMirror.STARTS, "").internal()
+                    .note("The source's log start offsets when the mirror began. The mirror sets it."));
+    public static final Setting<Boolean> MOLDAU_MIRROR_CLOSING =
+            TABLE.add(ofBoolean(TopicMirror.CLOSING, false).internal()
+                    .note("Whether the mirrored topic is being made writable. The mirror sets it."));
+    public static final Setting<String> MOLDAU_MIRROR_ACCEPTED =
+            TABLE.add(ofString(TopicMirror.ACCEPTED, "").internal()
+                    .note("The losses and truncations that an operator accepted with `moldau mirror resume`."));
+    public static final Setting<String> MOLDAU_MIRROR_PROMOTED_AT =
+            TABLE.add(ofString(TopicMirror.PROMOTED_AT, "").internal()
+                    .note("The leader epoch and the partition count at the topic's promotion, for a failback."));
+    public static final Setting<Integer> MOLDAU_LEADER_EPOCH_MIN =
+            TABLE.add(ofInt(TopicMirror.EPOCH_MIN, 0).between(0, 1 << 30).internal()
+                    .note("Setting it raises the leader epochs of an existing topic to at least this value."));
 
     private TopicSettings() {}
 }

@@ -18,6 +18,7 @@ import moldau.state.cluster.BrokerImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Rules;
+import moldau.wire.mirror.TopicMirror;
 
 /// One partition as this broker holds it: its log, whether we lead or follow, and who waits for it.
 /// Lives on the loop of its [Shard]; every method is called there.
@@ -55,6 +56,8 @@ public final class Partition {
     private short goneError = Errors.NONE;
     /// To another directory; null for none.
     private FutureReplica move;
+    /// Null unless the topic is mirrored. It is current only while this broker leads.
+    private TopicMirror mirror;
 
     /// Told of every move of the high watermark: the coordinator that lives on this partition.
     public interface CommitListener {
@@ -187,7 +190,7 @@ public final class Partition {
         onSynced = null;
         epoch = next.epoch();
         leading = next;
-        if (newEpoch && next.epoch() > log.latestEpoch()) log.beginEpoch(next.epoch());
+        if (newEpoch && next.epoch() > log.latestEpoch() && !copiesFromSource()) log.beginEpoch(next.epoch());
         shard.witness().saw("leads", this, log.highWatermark(), epoch);
         moved();
         if (log.recoveryPoint() < log.endOffset()) syncing.appended();
@@ -265,6 +268,41 @@ public final class Partition {
     ///
     /// @param batches borrowed until then
     public Appended append(ByteBuffer batches, Origin origin) {
+        if (mirror != null) return new Appended.Invalid(Appended.Invalid.Kind.INVALID_RECORD, mirror.refusal());
+        return appendOwn(batches, origin);
+    }
+
+    /// As [#append], of a control batch that the broker writes before a mirrored topic becomes writable.
+    Appended appendControl(ByteBuffer batch) {
+        assert !copiesFromSource() : name;
+        return appendOwn(batch, Origin.COORDINATOR);
+    }
+
+    /// Appends another cluster's batches as leader, with their offsets, epochs and producers. Their epochs must be
+    /// below this leader's, so that its own records can be told from them later.
+    ///
+    /// @param batches borrowed until [Shard#writeGathered]
+    public Appended appendForeign(ByteBuffer batches) {
+        assert leading != null : name;
+        gather();
+        return log.appendAsFollower(batches, leading.epoch() - 1, shard.wallMs());
+    }
+
+    /// Returns what the topic's settings say about its mirror; null if it has none.
+    public TopicMirror mirror() {
+        return mirror;
+    }
+
+    public void mirror(TopicMirror mirror) {
+        this.mirror = mirror;
+    }
+
+    /// Whether the leader fills the log from another cluster. The log then has that cluster's epochs only.
+    public boolean copiesFromSource() {
+        return mirror != null && !mirror.isClosing();
+    }
+
+    private Appended appendOwn(ByteBuffer batches, Origin origin) {
         assert leading != null : name;
         Appended outcome = log.appendAsLeader(batches, leading.epoch(), origin, shard.wallMs());
         if (outcome instanceof Appended.At) gather();

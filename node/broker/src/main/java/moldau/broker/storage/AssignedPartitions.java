@@ -27,6 +27,7 @@ import moldau.state.cluster.OwnSettings;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
+import moldau.wire.mirror.TopicMirror;
 
 /// Makes one shard hold what the image says: opens logs, leads, stops leading, deletes. Changes are
 /// carried out one after the other; an image is shown to clients when all it promises is ready, but
@@ -241,6 +242,19 @@ public final class AssignedPartitions {
         wasCut(partition);
     }
 
+    /// Truncates a mirrored log that this broker leads. Its leadership starts over, because a leader's offsets only
+    /// rise. The followers find the truncation by the epochs of their batches.
+    ///
+    /// @param offset the new end of the log. If it is beyond the present end, the log begins again there, empty.
+    public void truncateAsLeader(Partition partition, long offset) {
+        shard.writeGathered();
+        listener.leadsNoMore(partition);
+        partition.stopLeading();
+        later(offset > partition.log().endOffset() ? partition.truncateFully(offset) : partition.truncateTo(offset));
+        wasCut(partition);
+        reconsider(partition);
+    }
+
     /// Whether the image is as new as this life of the broker, or newer.
     public boolean isRegistered() {
         return registered && !busy;
@@ -266,6 +280,7 @@ public final class AssignedPartitions {
         TopicTuning of = tuning.of(partition.name().topic(), image);
         var replicas = new Replicas(nodeId, now.replicas().toArray(), now.isr().toArray(), of.minIsr(),
                 now.partitionEpoch());
+        partition.mirror(TopicMirror.of(image.config(ConfigResource.topic(partition.name().topic()))::get));
         long nowMs = shard.clock().nowMs();
         if (partition.isLeader() && partition.leaderEpoch() == now.leaderEpoch()) {
             partition.replicas(replicas, nowMs);

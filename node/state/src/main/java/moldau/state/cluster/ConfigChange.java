@@ -14,6 +14,7 @@ import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.AlterConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
+import moldau.wire.mirror.TopicMirror;
 import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 
@@ -161,6 +162,7 @@ final class ConfigChange {
         if (problem.isNone()) problem = checkLengths(after);
         if (problem.isNone()) problem = checkCordons(resource, before, after);
         if (problem.isNone()) problem = scene.rules().check(resource, before, after);
+        if (problem.isNone()) problem = MirrorRules.check(scene.image(), resource, before, after);
         if (problem.isNone()) problem = vet(resource, after, named);
         if (!problem.isNone()) return problem;
         var changed = new TreeMap<String, String>();
@@ -179,8 +181,17 @@ final class ConfigChange {
                 .withName(name)
                 .withValue(value)));
         changed.forEach((name, value) -> OwnSettings.backUp(scene.image(), resource, name, value, records));
+        if (resource.type() == ConfigResource.TOPIC) raiseEpochs(resource, before, after, named);
         if (changed.containsKey(Scene.MIN_ISR)) new EligibleLeaders(scene, records).minimumChanged(resource);
         return Problem.NONE;
+    }
+
+    private void raiseEpochs(
+            ConfigResource resource, Map<String, String> before, Map<String, String> after, Iterable<String> named) {
+        boolean isMinNamed = false;
+        for (String name : named) isMinNamed |= name.equals(TopicMirror.EPOCH_MIN);
+        TopicImage topic = scene.image().topic(resource.name());
+        if (topic != null) MirrorRules.raiseEpochs(scene.image(), topic, before, after, isMinNamed, records);
     }
 
     private Problem vet(ConfigResource resource, Map<String, String> after, Iterable<String> named) {

@@ -1,0 +1,151 @@
+package moldau.wire.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import moldau.base.Endpoint;
+
+/// One mirror, as the cluster-wide broker settings `moldau.mirror.NAME.*` describe it.
+///
+/// @param source where the other cluster is first contacted
+/// @param topics a regular expression for whole topic names
+/// @param copies what follows beside the topics: some of [#EXTRAS]
+/// @param bytesPerSecond the limit for each broker; 0 for none
+/// @param isFailback whether topics that the source once mirrored from this cluster are continued
+/// @param stillMs how long the source must stand still before a promotion
+/// @param version rises by one with each change of `phase`, so that the controller can refuse a late request
+/// @param client the security settings for the source. Brokers never return their values.
+public record MirrorDefinition(
+        String name, List<Endpoint> source, String topics, List<String> copies, long bytesPerSecond,
+        boolean isFailback, long stillMs, int version, MirrorPhase phase, Map<String, String> client) {
+    public static final String PREFIX = "moldau.mirror.";
+    public static final String SOURCE = "source";
+    public static final String TOPICS = "topics";
+    public static final String COPIES = "copies";
+    public static final String THROTTLE = "throttle";
+    public static final String FAILBACK = "failback";
+    public static final String STILL_MS = "still.ms";
+    public static final String STATE = "state";
+    public static final String CLIENT = "client.";
+    /// The address of the source's schema registry, which may hold a password.
+    public static final String REGISTRY = CLIENT + "schema.registry.url";
+
+    public static final List<String> EXTRAS = List.of("groups", "acls", "quotas");
+    public static final long STILL_MS_DEFAULT = 5_000;
+
+    private static final Set<String> SHOWN = Set.of(SOURCE, TOPICS, COPIES, THROTTLE, FAILBACK, STILL_MS, STATE);
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+    public static String key(String mirror, String field) {
+        return PREFIX + mirror + '.' + field;
+    }
+
+    /// Whether `key` belongs to a mirror and holds no secret.
+    public static boolean isShown(String key) {
+        return key.startsWith(PREFIX) && SHOWN.contains(key.substring(key.indexOf('.', PREFIX.length()) + 1));
+    }
+
+    /// Returns the value of the field [#STATE].
+    public static String state(int version, MirrorPhase phase) {
+        return version + " " + phase;
+    }
+
+    /// Returns the state that follows this one.
+    public String next(MirrorPhase next) {
+        return state(version + 1, next);
+    }
+
+    /// Returns the fields of each mirror among `settings`, by the mirror's name.
+    public static SortedMap<String, Map<String, String>> fields(Map<String, String> settings) {
+        var all = new TreeMap<String, Map<String, String>>();
+        settings.forEach((key, value) -> {
+            int dot = key.indexOf('.', PREFIX.length());
+            if (!key.startsWith(PREFIX) || dot < 0) return;
+            all.computeIfAbsent(key.substring(PREFIX.length(), dot), _ -> new TreeMap<>())
+                    .put(key.substring(dot + 1), value);
+        });
+        return all;
+    }
+
+    /// Returns the mirrors among `settings`, without those that only another version could have accepted.
+    public static SortedMap<String, MirrorDefinition> all(Map<String, String> settings) {
+        var all = new TreeMap<String, MirrorDefinition>();
+        fields(settings).forEach((name, fields) -> {
+            try {
+                all.put(name, parse(name, fields));
+            } catch (IllegalArgumentException _) {
+                // Its topics stay read-only, and their status says that the mirror is not defined.
+            }
+        });
+        return all;
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static MirrorDefinition parse(String name, Map<String, String> fields) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("the name of a mirror must have 1 to 64 letters, digits, - or _");
+        }
+        var client = new TreeMap<String, String>();
+        fields.forEach((field, value) -> {
+            if (field.startsWith(CLIENT)) client.put(field.substring(CLIENT.length()), value);
+            else if (!SHOWN.contains(field)) throw new IllegalArgumentException("a mirror has no setting " + field);
+        });
+        String[] state = fields.getOrDefault(STATE, "").split(" ");
+        if (state.length != 2 || !state[0].matches("[1-9]\\d{0,8}")) {
+            throw new IllegalArgumentException("the state of a mirror must be a version and a phase, as in: 1 running");
+        }
+        List<String> copies = words(fields.getOrDefault(COPIES, String.join(",", EXTRAS)));
+        if (!EXTRAS.containsAll(copies)) {
+            throw new IllegalArgumentException("a mirror can copy " + String.join(", ", EXTRAS) + ", not " + copies);
+        }
+        return new MirrorDefinition(name, endpoints(fields.getOrDefault(SOURCE, "")),
+                fields.getOrDefault(TOPICS, ".*"), copies, number(fields, THROTTLE, 0),
+                "true".equals(fields.get(FAILBACK)), number(fields, STILL_MS, STILL_MS_DEFAULT),
+                Integer.parseInt(state[0]), phase(state[1]), client);
+    }
+
+    private static MirrorPhase phase(String text) {
+        for (MirrorPhase each : MirrorPhase.values()) if (each.toString().equals(text)) return each;
+        throw new IllegalArgumentException("a mirror has no phase " + text);
+    }
+
+    private static long number(Map<String, String> fields, String field, long otherwise) {
+        String text = fields.get(field);
+        if (text == null) return otherwise;
+        if (text.matches("\\d{1,15}")) return Long.parseLong(text);
+        throw new IllegalArgumentException(field + " must be a number that is not negative, not " + text);
+    }
+
+    private static List<String> words(String text) {
+        return text.isBlank() ? List.of() : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*"));
+    }
+
+    private static List<Endpoint> endpoints(String text) {
+        var all = new ArrayList<Endpoint>();
+        for (String each : text.strip().split("\\s*,\\s*")) {
+            int colon = each.lastIndexOf(':');
+            if (colon < 1 || !each.substring(colon + 1).matches("[1-9]\\d{0,4}")) {
+                throw new IllegalArgumentException("the source must be HOST:PORT, not '" + each + "'");
+            }
+            all.add(new Endpoint(each.substring(0, colon).replaceAll("^\\[|]$", ""),
+                    Integer.parseInt(each.substring(colon + 1))));
+        }
+        return all;
+    }
+
+    /// Returns the source as `bootstrap.servers` would have it.
+    public String sourceText() {
+        return String.join(",", source.stream().map(Endpoint::toString).toList());
+    }
+
+    /// Leaves out the client settings, which hold secrets.
+    @Override
+    public String toString() {
+        return "mirror " + name + " (" + state(version, phase) + ")";
+    }
+}

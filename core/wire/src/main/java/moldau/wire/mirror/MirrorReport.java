@@ -1,0 +1,69 @@
+package moldau.wire.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.fault.Malformed;
+import moldau.wire.message.DescribeConfigsRequest;
+import moldau.wire.message.DescribeConfigsResponse;
+
+/// What one broker knows about mirrors. It travels as the answer to a DescribeConfigs request for the broker's setting
+/// [#KEY], with one entry for each row, so it needs no API that Apache Kafka does not have.
+///
+/// @param partitions the mirrored partitions that the broker leads
+/// @param notes from the mirrors that the broker manages
+public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
+    public static final String KEY = "moldau.mirrors";
+
+    private static final String PARTITION = KEY + ".partition";
+    private static final String NOTE = KEY + ".note";
+    private static final byte BROKER = 4;
+    private static final int TEXT_MAX = 4_000;
+
+    public enum Kind {
+        /// Something failed, and is tried again.
+        PROBLEM,
+        /// Something exists at the source that the mirror does not copy.
+        NOT_COPIED,
+        /// What a promotion waits for.
+        WAITING
+    }
+
+    public record Note(String mirror, Kind kind, String text) {}
+
+    public static DescribeConfigsRequest request(int broker) {
+        return DescribeConfigsRequest.DEFAULT.withResources(
+                List.of(new DescribeConfigsRequest.Resource(BROKER, Integer.toString(broker), List.of(KEY))));
+    }
+
+    public List<DescribeConfigsResponse.Config> encode() {
+        var rows = new ArrayList<DescribeConfigsResponse.Config>();
+        for (MirrorProgress each : partitions) rows.add(row(PARTITION, each.encode()));
+        for (Note each : notes) rows.add(row(NOTE, each.mirror + ' ' + each.kind + ' ' + each.text));
+        return rows;
+    }
+
+    private static DescribeConfigsResponse.Config row(String name, String text) {
+        return DescribeConfigsResponse.Config.DEFAULT.withName(name).withReadOnly(true)
+                .withValue(text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "..." : text);
+    }
+
+    /// @throws Malformed if a row is not one that [#encode] writes
+    public static MirrorReport decode(List<DescribeConfigsResponse.Config> rows) {
+        var report = new MirrorReport(new ArrayList<>(), new ArrayList<>());
+        for (DescribeConfigsResponse.Config each : rows) {
+            String text = each.value() == null ? "" : each.value();
+            try {
+                if (each.name().equals(PARTITION)) report.partitions.add(MirrorProgress.decode(text));
+                if (each.name().equals(NOTE)) report.notes.add(note(text.split(" ", 3)));
+            } catch (IllegalArgumentException _) {
+                throw new Malformed("the status of a mirror cannot be parsed: " + text);
+            }
+        }
+        return report;
+    }
+
+    private static Note note(String[] fields) {
+        if (fields.length < 3) throw new IllegalArgumentException("too few fields");
+        return new Note(fields[0], Kind.valueOf(fields[1]), fields[2]);
+    }
+}

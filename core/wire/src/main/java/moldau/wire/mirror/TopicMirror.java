@@ -1,0 +1,62 @@
+package moldau.wire.mirror;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// What the settings of a mirrored topic say about its mirror.
+///
+/// ```text
+///   mirrored ──set CLOSING──► closing ──remove NAME──► writable
+/// ```
+///
+/// @param name of the mirror
+/// @param sourceId the topic's id at the source; empty if the source has no topic ids
+/// @param sinceMs when the mirror took up the topic, by the wall clock
+/// @param isClosing whether the leaders end what the source left open. Nothing is copied or written meanwhile.
+/// @param accepted the remedies that an operator has accepted, each as `partition:remedy`
+/// @param starts the first offset of each partition at the source when the mirror took up the topic
+public record TopicMirror(
+        String name, String sourceId, long sinceMs, boolean isClosing, List<String> accepted, List<String> starts) {
+    public static final String NAME = "moldau.mirror";
+    public static final String SOURCE_ID = "moldau.mirror.source.id";
+    public static final String SINCE_MS = "moldau.mirror.since.ms";
+    public static final String STARTS = "moldau.mirror.starts";
+    public static final String CLOSING = "moldau.mirror.closing";
+    public static final String ACCEPTED = "moldau.mirror.accepted";
+    /// `epoch:partitions`: the first leader epoch of this cluster's own records, and the partitions that had one.
+    public static final String PROMOTED_AT = "moldau.mirror.promoted.at";
+    /// Setting it raises the leader epochs of the topic's partitions to at least its value.
+    public static final String EPOCH_MIN = "moldau.leader.epoch.min";
+
+    /// @param settings gives a setting of the topic, or null
+    /// @return null if the topic is not mirrored
+    public static TopicMirror of(UnaryOperator<String> settings) {
+        String name = settings.apply(NAME);
+        if (name == null) return null;
+        String since = text(settings, SINCE_MS);
+        return new TopicMirror(name, text(settings, SOURCE_ID), since.matches("\\d{1,18}") ? Long.parseLong(since) : 0,
+                text(settings, CLOSING).equalsIgnoreCase("true"), List.of(text(settings, ACCEPTED).split(",")),
+                List.of(text(settings, STARTS).split(",")));
+    }
+
+    private static String text(UnaryOperator<String> settings, String key) {
+        String text = settings.apply(key);
+        return text == null ? "" : text.strip();
+    }
+
+    /// Returns the offset below which the source had no records when the mirror took up the topic.
+    public long start(int partition) {
+        String text = partition < starts.size() ? starts.get(partition) : "";
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    public boolean accepts(int partition, String remedy) {
+        return accepted.contains(partition + ":" + remedy);
+    }
+
+    /// Returns the sentence for whoever tries to write to the topic.
+    public String refusal() {
+        return "The topic is read-only, because mirror " + name + " copies it from another cluster. Write to the"
+                + " source, or run: moldau mirror promote " + name;
+    }
+}
