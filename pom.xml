@@ -52,6 +52,7 @@
     <zstd.version>1.5.7-28</zstd.version>
     <lz4.version>1.13.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <maxmind-db.version>4.2.0</maxmind-db.version>
     <re2j.version>1.8</re2j.version>
     <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -118,6 +119,7 @@
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
+      <dependency><groupId>com.maxmind.db</groupId><artifactId>maxmind-db</artifactId><version>${maxmind-db.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>${hash4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
@@ -101,6 +102,11 @@ public final class Call {
 
     public String header(String name) {
         return request.getHeaders().get(name);
+    }
+
+    /// The values of a header that holds a list, from all lines with that name and in their order.
+    public List<String> headerValues(String name) {
+        return request.getHeaders().getCSV(name, false);
     }
 
     /// What this node had the browser keep; null if nothing.
