@@ -115,7 +115,9 @@ final class BrokerRegistrations {
         if (!request.clusterId().equals(clusterId)) return Errors.INCONSISTENT_CLUSTER_ID;
         if (request.isMigratingZkBroker()) return Errors.BROKER_ID_NOT_REGISTERED;
         BrokerImage existing = scene.image().broker(request.brokerId());
+        // A broker writes its epoch down only when it has stopped, so that epoch proves the end of its earlier life.
         boolean otherLives = existing != null
+                && request.previousBrokerEpoch() != existing.epoch()
                 && !existing.incarnation().equals(request.incarnationId())
                 && !existing.stopping()
                 && leases.isAlive(existing.id(), existing.epoch(), nowMs);

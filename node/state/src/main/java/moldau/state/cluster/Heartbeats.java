@@ -67,7 +67,9 @@ final class Heartbeats {
                 if (!broker.fenced()) fence(broker);
             }
         }
-        leases.renew(broker.id(), broker.epoch(), request.currentMetadataOffset(), nowMs);
+        // A broker that was let go keeps no lease, which its next start would have to wait for.
+        if (next == Next.STOP_NOW) leases.drop(broker.id());
+        else leases.renew(broker.id(), broker.epoch(), request.currentMetadataOffset(), nowMs);
         directories(broker, request);
         var response = BrokerHeartbeatResponse.DEFAULT
                 .withIsCaughtUp(isCaughtUp)

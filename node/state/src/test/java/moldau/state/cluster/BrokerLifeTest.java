@@ -172,6 +172,32 @@ class BrokerLifeTest {
     }
 
     @Test
+    void aBrokerThatLeadsNothingOrIsFencedStartsAgainAtOnceAfterItWasLetGo() {
+        stage.start(1, 2);
+        stage.heartbeat(stage.beat(2).withWantFence(true));
+
+        for (int broker : new int[] {1, 2}) {
+            assertTrue(stage.heartbeat(stage.beat(broker).withWantShutDown(true)).shouldShutDown());
+            assertEquals(Errors.NONE, stage.register(Stage.registration(broker, 2)).errorCode());
+        }
+    }
+
+    @Test
+    void aBrokerThatStoppedCleanlyWithoutTellingTheControllerStartsAgainAtOnce() {
+        stage.start(1, 2);
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        long epoch = stage.image().broker(1).epoch();
+
+        assertEquals(Errors.NONE, stage.register(Stage.registration(1, 2).withPreviousBrokerEpoch(epoch)).errorCode());
+        assertEquals(2, stage.partition("a", 0).leader());
+
+        stage.heartbeat(stage.beat(1));
+        assertEquals(Errors.DUPLICATE_BROKER_REGISTRATION,
+                stage.register(Stage.registration(1, 3).withPreviousBrokerEpoch(epoch)).errorCode(),
+                "a copy of the stopped directory does not displace the broker that runs now");
+    }
+
+    @Test
     void aLoneBrokerStopsAtTheSecondHeartbeat() {
         stage.start(1);
         stage.create("a", 3, 1);

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ConfigResource;
@@ -14,6 +16,7 @@ import moldau.state.cluster.Features;
 import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.*;
 import moldau.wire.record.MetadataRecord;
@@ -68,6 +71,8 @@ class ControllerDifferentialTest {
         final Random random;
         final TwoControllers both;
         final TreeMap<Integer, Long> incarnations = new TreeMap<>();
+        /// The epochs of brokers whose last heartbeat was answered with the permission to stop.
+        final Set<Long> letGo = new HashSet<>();
 
         Run(int seed) {
             random = new Random(seed);
@@ -142,6 +147,9 @@ class ControllerDifferentialTest {
             int from = both.end();
             var told = both.apache.ask(it -> it.registerBroker(ApacheController.context(4),
                     ApacheController.theirs(request, 4, BrokerRegistrationRequestData::new)));
+            // Apache Kafka also makes a broker wait for the session of a life that has ended in good order.
+            boolean hasEnded = known != null && (previous == known.epoch() || letGo.contains(known.epoch()));
+            if (hasEnded && told.error() == Errors.DUPLICATE_BROKER_REGISTRATION) return;
             Object theirs = told.answer() == null
                     ? BrokerRegistrationResponse.DEFAULT.withErrorCode(told.error())
                     : BrokerRegistrationResponse.DEFAULT.withBrokerEpoch(told.answer().epoch());
@@ -186,6 +194,8 @@ class ControllerDifferentialTest {
                             .withIsCaughtUp(told.answer().isCaughtUp())
                             .withIsFenced(told.answer().isFenced())
                             .withShouldShutDown(told.answer().shouldShutDown());
+            if (theirs.shouldShutDown()) letGo.add(request.brokerEpoch());
+            else if (theirs.errorCode() == Errors.NONE) letGo.remove(request.brokerEpoch());
             both.compare(from, theirs, both.ours(it -> it.brokerHeartbeat(request, both.nowMs)));
         }
 
