@@ -38,7 +38,7 @@ final class Advertised {
     /// system, for others have to know them before.
     static List<Voter.Listener> controller(NodeSettings node) {
         var listeners = new ArrayList<Voter.Listener>();
-        for (Listener each : node.controllerListeners()) {
+        for (Listener each : node.advertisedControllers()) {
             listeners.add(new Voter.Listener(each.name(), reachable(node, each)));
         }
         return listeners;
@@ -55,7 +55,7 @@ final class Advertised {
 
     static ControllerRegistrationRequest controllerRegistration(NodeSettings node, Uuid incarnation) {
         var listeners = new ArrayList<ControllerRegistrationRequest.Listener>();
-        for (Listener each : node.controllerListeners()) {
+        for (Listener each : node.advertisedControllers()) {
             Endpoint at = reachable(node, each);
             listeners.add(new ControllerRegistrationRequest.Listener(
                     each.name(), at.host(), at.port(), each.protocol().code()));

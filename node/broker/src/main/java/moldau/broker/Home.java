@@ -99,7 +99,7 @@ final class Home {
 
     private static List<Voter.Listener> controllerEndpoints(NodeSettings settings) {
         var listeners = new ArrayList<Voter.Listener>();
-        for (Listener each : settings.controllerListeners()) {
+        for (Listener each : settings.advertisedControllers()) {
             listeners.add(new Voter.Listener(each.name(), each.at()));
         }
         return listeners;

@@ -28,7 +28,7 @@ public final class NodeStorage {
     /// The quorum in which this node is the only voter.
     public Format.Quorum standalone() {
         var listeners = new ArrayList<Voter.Listener>();
-        for (var each : settings.controllerListeners()) listeners.add(new Voter.Listener(each.name(), each.at()));
+        for (var each : settings.advertisedControllers()) listeners.add(new Voter.Listener(each.name(), each.at()));
         return new Format.Quorum.Standalone(listeners);
     }
 

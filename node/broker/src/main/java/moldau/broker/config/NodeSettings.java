@@ -108,6 +108,18 @@ public record NodeSettings(
         return settings.get(BrokerSettings.NODE_ID);
     }
 
+    /// Returns the controller listeners with the addresses that other nodes use: from `advertised.listeners` where it
+    /// names one, and otherwise from `listeners`.
+    public List<Listener> advertisedControllers() {
+        var protocols = new TreeMap<String, SecurityProtocol>();
+        for (Listener each : listeners) protocols.put(each.name(), each.protocol());
+        List<Listener> told = new ListenerTexts(new ArrayList<>())
+                .listeners(settings.find(BrokerSettings.ADVERTISED_LISTENERS).orElse(List.of()), protocols, false);
+        return controllerListeners.stream().map(own -> told.stream()
+                .filter(each -> each.name().equals(own.name()) && !each.isWildcard() && each.at().port() != 0)
+                .findFirst().orElse(own)).toList();
+    }
+
     /// `broker.id` and `node.id` are one setting with two names.
     private static void alignIds(Map<String, String> texts, List<String> complaints) {
         String node = texts.get(BrokerSettings.NODE_ID.key());

@@ -46,6 +46,18 @@ class NodeSettingsTest {
 
     /// Else its segments would wait for a copy for ever.
     @Test
+    void otherNodesAreToldTheAdvertisedAddressOfAController() {
+        String listeners = "PLAINTEXT://10.0.0.1:9092,CONTROLLER://10.0.0.1:9093";
+        NodeSettings told = Nodes.development(Map.of("listeners", listeners,
+                "advertised.listeners", "PLAINTEXT://pod:9092,CONTROLLER://pod:19093"));
+        NodeSettings untold = Nodes.development(Map.of("listeners", listeners,
+                "advertised.listeners", "PLAINTEXT://pod:9092"));
+
+        assertEquals("pod:19093", told.advertisedControllers().getFirst().at().toString());
+        assertEquals(untold.controllerListeners(), untold.advertisedControllers());
+    }
+
+    @Test
     void aBrokerWithoutATierAppliesRetentionToTheDisk() {
         var fold = new ClusterFold(ClusterImage.EMPTY);
         fold.apply(new ConfigRecord((byte) 2, "orders", "remote.storage.enable", "true"));
