@@ -32,7 +32,10 @@ public final class ConfigDescriptions {
         for (Map.Entry<String, String> other : given.entrySet()) {
             String key = other.getKey();
             if (BrokerSettings.TABLE.has(key) || !isWanted(key, wanted)) continue;
-            entries.add(other(layers, key, other.getValue()));
+            // A joining node asks for the settings of remote storage by name. A listing hides them, as Kafka does.
+            Setting<?> ofTier = wanted.isEmpty() ? null : TierStoreSettings.setting(key);
+            entries.add(ofTier == null ? other(layers, key, other.getValue())
+                    : known(layers, key, ofTier, other.getValue()));
         }
         return entries;
     }

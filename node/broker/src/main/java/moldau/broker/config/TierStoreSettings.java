@@ -122,6 +122,17 @@ public final class TierStoreSettings {
         return KEY_PAIRS.key() + "." + pair + "." + half + ".key.file";
     }
 
+    /// Returns the setting that a node's key stands for behind the default prefixes, or null if it is none of these.
+    public static Setting<?> setting(String key) {
+        String store = TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX.preset();
+        if (key.startsWith(store + KEY_PAIRS.key() + ".") && key.endsWith(".key.file")) return ofString(key);
+        String topic = TieringSettings.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX.preset();
+        SettingTable table = key.startsWith(store) ? STORE : key.startsWith(topic) ? TOPIC : null;
+        if (table == null) return null;
+        String rest = key.substring((table == STORE ? store : topic).length());
+        return table.has(rest) ? table.get(rest) : null;
+    }
+
     /// Whether a key of a node's file is one of these.
     static boolean has(Settings node, String key) {
         String ofStore = key.startsWith(storePrefix(node)) ? key.substring(storePrefix(node).length()) : "";

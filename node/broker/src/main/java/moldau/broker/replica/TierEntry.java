@@ -78,7 +78,8 @@ final class TierEntry {
         of.partition.tier().beginning(start - 1, epochBefore, beginning -> {
             if (!of.isCurrent() || all.isStopped()) return;
             if (beginning == null) {
-                failed("the records before its offset " + start + " were not found in remote storage");
+                failed("the records before its offset " + start + " were not found in remote storage; this broker"
+                        + " needs remote.log.storage.system.enable=true and the leader's rsm.config.* settings");
                 return;
             }
             LOG.info("{} skips the records that are in remote storage: moved from offset {} to {}", of, of.endOffset(),

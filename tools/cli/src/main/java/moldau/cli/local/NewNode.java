@@ -152,7 +152,7 @@ public record NewNode(
 
     private NodeStorage write(Map<String, String> more) {
         var lines = new ArrayList<String>();
-        settings(more).forEach((key, value) -> lines.add(key + "=" + value));
+        settings(more).forEach((key, value) -> lines.add(key + "=" + NewUser.escaped(value)));
         try {
             Files.createDirectories(folder);
             Files.write(properties(), lines);

@@ -71,7 +71,7 @@ public final class NewUser {
     }
 
     /// As files of properties have it; certificates over several lines.
-    private static String escaped(String value) {
+    public static String escaped(String value) {
         return value.replace("\\", "\\\\").strip().replace("\n", "\\n\\\n  ");
     }
 }

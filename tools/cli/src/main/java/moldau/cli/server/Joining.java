@@ -14,6 +14,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 
 /// A node of a cluster over several machines: `--listen` founds one, `--join` adds a node to it. What
 /// was decided is kept as `moldau-node/server.properties`, to be read and changed by people, and the
@@ -29,10 +30,12 @@ final class Joining {
     private static final int PORT = 9092;
     private static final int CONNECT_MS_MAX = 5_000;
 
+    private final Terminal terminal;
     private final Arguments given;
     private final Path folder = Path.of(NodeFolders.JOINED);
 
-    Joining(Arguments given) {
+    Joining(Terminal terminal, Arguments given) {
+        this.terminal = terminal;
         this.given = given;
     }
 
@@ -62,19 +65,19 @@ final class Joining {
     private void join() {
         String seed = Session.withPorts(given.get("--join", ""));
         Session.run(seed, cluster -> {
-            join(seed, Place.in(cluster));
+            join(seed, Place.in(cluster), InheritedSettings.of(cluster, terminal, given, Map.of()));
             return Exit.OK;
         });
     }
 
-    private void join(String seed, Place place) {
+    private void join(String seed, Place place, Map<String, String> inherited) {
         String host = given.has("--listen") ? given.get("--listen", "") : hereAsSeenBy(seed);
         int port = port(host);
         var controllers = new ArrayList<>(place.controllers());
         if (place.votes()) controllers.add(Place.shown(host) + ":" + (port + 1));
         var node = new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.brokers(),
                 place.grows());
-        node.join(place.clusterId(), Map.of());
+        node.join(place.clusterId(), inherited);
     }
 
     private int port(String host) {

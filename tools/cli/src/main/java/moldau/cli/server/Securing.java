@@ -116,15 +116,17 @@ final class Securing {
                 "ssl.keystore.location", folder.resolve("node.pem").toString(), "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder.resolve("ca.pem").toString());
         Session.run(welcome.brokers(), asNode, cluster -> {
-            make(Place.in(cluster), welcome, host, port(host));
+            make(Place.in(cluster), welcome, InheritedSettings.of(cluster, terminal, given, welcome.shared()), host,
+                    port(host));
             return Exit.OK;
         });
     }
 
-    private void make(Place place, Welcome welcome, String host, int port) {
+    private void make(Place place, Welcome welcome, Map<String, String> inherited, String host, int port) {
         var controllers = new ArrayList<>(place.controllers());
         if (place.votes()) controllers.add(host + ":" + (port + 1));
         Map<String, String> settings = settings(host, port, place.votes());
+        settings.putAll(inherited);
         settings.putAll(welcome.shared());
         if (!welcome.user().isEmpty()) {
             NewUser.write(folder.resolve("client.properties"), connection(host, port, welcome.authority()),

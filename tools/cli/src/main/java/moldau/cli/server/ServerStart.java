@@ -60,7 +60,7 @@ public final class ServerStart {
         boolean isDevelopment = !isMade && NodeOptions.isDevelopment(given, environment);
         boolean isTold = !isDevelopment && !isMade;
         String file = NodeOptions.file(given);
-        if (isMade) file = securing != null ? securing.properties() : new Joining(given).properties();
+        if (isMade) file = securing != null ? securing.properties() : new Joining(terminal, given).properties();
         NodeSettings settings = NodeOptions.read(given, file, environment);
         if (file != null && EmptiedDisk.isSo(Path.of(file), settings, isMade)) {
             new EmptiedDisk(given, Path.of(file), settings).rejoin(terminal);

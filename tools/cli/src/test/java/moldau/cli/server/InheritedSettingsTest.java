@@ -1,0 +1,75 @@
+package moldau.cli.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import moldau.cli.terminal.Failure;
+import moldau.client.Admin;
+import moldau.server.Server;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class InheritedSettingsTest {
+    private static final String TIER = "remote.log.storage.system.enable";
+    private static final String ROOT = "rsm.config.storage.root";
+    private static final String SECRET = "rsm.config.storage.aws.secret.access.key";
+
+    @TempDir
+    Path folder;
+
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    private Map<String, String> inherit(SortedMap<String, String> configured, Map<String, String> own) {
+        return new InheritedSettings(own, new PrintStream(err, true, StandardCharsets.UTF_8)).from(configured);
+    }
+
+    @Test
+    @Timeout(120)
+    void aNodeCopiesRemoteStorageAndRetentionFromARunningBrokerAndIsToldOfItsSecrets() throws Exception {
+        String root = Files.createDirectory(folder.resolve("tier")).toString();
+        try (Server server = Server.startDevelopment(Map.of("log.dirs", folder.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", "",
+                TIER, "true", ROOT, root, "log.retention.hours", "-1", "broker.rack", "a",
+                "rsm.config.storage.aws.access.key.id", "id", SECRET, "hidden"));
+                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            Map<String, String> copied = inherit(InheritedSettings.configured(admin), Map.of());
+
+            assertEquals("true", copied.get(TIER));
+            assertEquals(root, copied.get(ROOT));
+            assertEquals("-1", copied.get("log.retention.hours"));
+            for (String key : List.of("log.dirs", "broker.rack", "offsets.topic.replication.factor", SECRET)) {
+                assertFalse(copied.containsKey(key), key);
+            }
+            assertTrue(err.toString(StandardCharsets.UTF_8).contains(SECRET));
+            assertNull(admin.configs(Admin.BROKER, "1", List.of(SECRET)).getFirst().value());
+            assertNull(admin.configs(Admin.BROKER, "1", null).stream().filter(each -> each.name().equals(ROOT))
+                    .findFirst().orElseThrow().value(), "a listing hides it, as Apache Kafka does");
+        }
+    }
+
+    @Test
+    void aNodeThatCouldNotUseTheRemoteStorageIsRefusedUntilItIsGivenWhatItLacks() {
+        var hidden = new TreeMap<>(Map.of(TIER, "true"));
+        hidden.put(ROOT, null);
+        var elsewhere = new TreeMap<>(Map.of(TIER, "true", ROOT, folder.resolve("missing").toString()));
+
+        for (var configured : List.of(hidden, elsewhere)) {
+            assertTrue(assertThrows(Failure.class, () -> inherit(configured, Map.of())).getMessage().contains(ROOT));
+            assertEquals(folder.toString(), inherit(configured, Map.of(ROOT, folder.toString())).get(ROOT));
+            assertEquals("false", inherit(configured, Map.of(TIER, "false")).get(TIER));
+        }
+    }
+}
