@@ -82,6 +82,7 @@ public final class Node {
 
     /// What goes with the role controller; null without it.
     private final ControllerSide controller;
+    private final NodeProbes probes;
 
     private Node(
             World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
@@ -111,6 +112,7 @@ public final class Node {
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
                 elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard);
         this.controller = settings.isController() ? newController(features) : null;
+        this.probes = new NodeProbes(this, world.loops(), metadataLog, home.replica(settings), broker);
     }
 
     private static Network.SocketBuffers socketBuffers(Settings settings) {
@@ -372,6 +374,11 @@ public final class Node {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
                 memory());
+    }
+
+    /// What a supervisor asks around a restart of this node.
+    public NodeProbes probes() {
+        return probes;
     }
 
     private MemoryFigures memory() {

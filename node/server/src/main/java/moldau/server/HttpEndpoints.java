@@ -55,6 +55,7 @@ final class HttpEndpoints implements AutoCloseable {
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) address(METRICS, others, false);
         checkRegistry(node);
+        ConsolePassword.check(node);
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (wanted.isEmpty()) return;
         URI address = address(HTTP, wanted, true);
@@ -63,12 +64,13 @@ final class HttpEndpoints implements AutoCloseable {
             throw open(wanted, address.getHost(), "needs a SASL_SSL listener: the console uses that listener's TLS"
                     + " certificate and authenticates its users");
         }
-        if (isHere(address) || isEncrypted(address)) return;
+        if (isHere(address) || isEncrypted(address) || ConsolePassword.isSet(node)) return;
         throw node.isBroker() && clients.guarded() != null
                 ? open(wanted, address.getHost(), "would send passwords in plain text")
                         .remedy("encrypted", HTTP + "=https://" + address.getHost() + ":" + port(address))
                 : open(wanted, address.getHost(), "would let anyone who can reach it write and delete data: the console"
-                        + " cannot authenticate users without a SASL listener");
+                        + " cannot authenticate users without a SASL listener")
+                        .remedy("require a password", ConsolePassword.KEY + "=PASSWORD");
     }
 
     private static boolean hasCertificate(NodeSettings node) {
@@ -144,7 +146,7 @@ final class HttpEndpoints implements AutoCloseable {
         var own = new Cluster(() -> clients.ofOwnWork(node), null);
         parts.add(own);
         boolean isBroker = node.settings().isBroker();
-        var monitoring = new MonitoringRoutes(node.vitals(), node.settings().nodeId(), watch,
+        var monitoring = new MonitoringRoutes(node, watch,
                 isBroker ? new GroupLagMetrics(new GroupLag(own, node.settings().nodeId())) : null);
         parts.addFirst(JmxMetrics.offer(monitoring::readings));
         String pages = null;
@@ -162,7 +164,9 @@ final class HttpEndpoints implements AutoCloseable {
                 } else {
                     if (isBroker) LOG.warn("The web console is disabled: it needs a listener with password"
                             + " authentication or without authentication");
-                    parts.addFirst(listen(address, mayMove, monitoring.answerOn(new Routes())));
+                    boolean isPrivate = isHere(address) || !ConsolePassword.isSet(node.settings());
+                    parts.addFirst(listen(address, mayMove,
+                            isPrivate ? monitoring.answerOn(new Routes()) : monitoring.answerStatusOnly(new Routes())));
                 }
             } catch (IOException e) {
                 LOG.warn("The web console could not start: {}", e.getMessage());
@@ -220,12 +224,13 @@ final class HttpEndpoints implements AutoCloseable {
         Function<Cluster, Routes> apis = cluster -> Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse,
                 memory);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
-        boolean asks = clients.open() == null || !isHere(address);
+        boolean hasPassword = ConsolePassword.isSet(node.settings());
+        boolean asks = clients.open() == null || !isHere(address) || hasPassword;
         Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;
         var place = new HttpListener.Place(address.getHost(), port(address), mayMove, tls);
         if (asks) {
-            var sessions = new Sessions((user, password, from) -> clients.ofUser(node, user, password, from),
-                    callers, apis);
+            var sessions = new Sessions(hasPassword ? ConsolePassword.entry(node)
+                    : (user, password, from) -> clients.ofUser(node, user, password, from), callers, apis);
             Routes routes = new RegistryRoutes(call -> registry.as(sessions.caller(call))).answerOn(new Routes());
             if (isHere(address)) monitoring.answerOn(routes);
             else monitoring.answerStatusOnly(routes);

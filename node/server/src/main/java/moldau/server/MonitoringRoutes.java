@@ -6,6 +6,8 @@ import java.util.List;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.Recent;
+import moldau.broker.Node;
+import moldau.broker.NodeProbes;
 import moldau.broker.Vitals;
 import moldau.console.http.Answerer;
 import moldau.console.http.Call;
@@ -17,10 +19,14 @@ import moldau.server.watch.NodeWatch;
 /// ```text
 ///   GET /metrics   everything that is counted, for Prometheus
 ///   GET /health    200, or 503 and what is wrong, a line for each
-///   GET /ready     200, or 503 and why clients should not be sent here yet
+///   GET /live      200, or 503 and the event loops that do not respond
+///   GET /ready     200, or 503 and why clients should not be sent here yet, or what has not caught up since the start
+///   GET /may-stop  200, or 503 and what needs this node now
 /// ```
 final class MonitoringRoutes {
     private final Vitals vitals;
+    private final NodeProbes probes;
+    private final StopRoute stop;
     private final int nodeId;
     private final NodeWatch watch;
     private final GroupLagMetrics groups;
@@ -28,9 +34,11 @@ final class MonitoringRoutes {
     private final Recent recent = new Recent();
 
     /// @param groups null without the role broker
-    MonitoringRoutes(Vitals vitals, int nodeId, NodeWatch watch, GroupLagMetrics groups) {
-        this.vitals = vitals;
-        this.nodeId = nodeId;
+    MonitoringRoutes(Node node, NodeWatch watch, GroupLagMetrics groups) {
+        this.vitals = node.vitals();
+        this.probes = node.probes();
+        this.stop = new StopRoute(node);
+        this.nodeId = node.settings().nodeId();
         this.watch = watch;
         this.groups = groups;
     }
@@ -38,14 +46,18 @@ final class MonitoringRoutes {
     /// For pages of this node only, as everything beside it.
     Routes answerOn(Routes routes) {
         return routes.get("/metrics", this::metrics).get("/health", said(vitals::ailments, "well"))
-                .get("/ready", said(vitals::hindrances, "ready"));
+                .get("/live", said(probes::stalledLoops, "alive"))
+                .get("/ready", said(this::unready, "ready"))
+                .get("/may-stop", call -> stop.answer(call, true));
     }
 
     /// For a console that other machines reach. These routes require no authentication, so they do not show the
     /// reasons for a failure, which can name directories.
     Routes answerStatusOnly(Routes routes) {
         return routes.get("/health", said(() -> hidden(vitals.ailments(), "unhealthy"), "well"))
-                .get("/ready", said(() -> hidden(vitals.hindrances(), "not ready"), "ready"));
+                .get("/live", said(probes::stalledLoops, "alive"))
+                .get("/ready", said(() -> hidden(unready(), "not ready"), "ready"))
+                .get("/may-stop", call -> stop.answer(call, false));
     }
 
     private static List<String> hidden(List<String> reasons, String state) {
@@ -57,7 +69,14 @@ final class MonitoringRoutes {
     Routes answerAll() {
         return new Routes().open("GET", "/metrics", this::metrics)
                 .open("GET", "/health", said(vitals::ailments, "well"))
-                .open("GET", "/ready", said(vitals::hindrances, "ready"));
+                .open("GET", "/live", said(probes::stalledLoops, "alive"))
+                .open("GET", "/ready", said(this::unready, "ready"))
+                .open("GET", "/may-stop", call -> stop.answer(call, true));
+    }
+
+    private List<String> unready() {
+        List<String> hindrances = vitals.hindrances();
+        return hindrances.isEmpty() ? probes.backlog() : hindrances;
     }
 
     /// Everything that is counted here and of the process.

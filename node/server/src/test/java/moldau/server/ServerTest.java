@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -46,6 +48,8 @@ class ServerTest {
             assertNotNull(admin.describeCluster(false).clusterId());
             pages = URI.create(server.consoleAddress().orElseThrow());
             assertEquals("ready\n", get(pages.resolve("/ready")));
+            assertEquals("alive\n", get(pages.resolve("/live")));
+            assertTrue(get(pages.resolve("/may-stop")).startsWith("may stop\nwarning: the quorum has no spare voter"));
             assertTrue(get(pages.resolve("/metrics")).contains("kafka_server_"));
             while (beans.queryNames(kafkas, null).isEmpty()) Thread.sleep(10);
         }
@@ -53,6 +57,34 @@ class ServerTest {
         assertTrue(beans.queryNames(kafkas, null).isEmpty());
         try (Server again = start("")) {
             assertTrue(again.consoleAddress().isEmpty());
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aPasswordProtectsTheConsoleAndTheRegistryOfANodeWithoutUsers() throws Exception {
+        try (Server server = Server.startDevelopment(Map.of("log.dirs", folder.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "moldau.http.listeners", "http://127.0.0.1:0", "moldau.http.password", "open sesame"))) {
+            URI pages = URI.create(server.consoleAddress().orElseThrow());
+
+            assertEquals(401, status(pages.resolve("/api/topics"), null));
+            assertEquals(401, status(pages.resolve("/subjects"), "admin:open"));
+            assertEquals(401, status(pages.resolve("/subjects"), "bob:open sesame"));
+            assertEquals(200, status(pages.resolve("/subjects"), "admin:open sesame"));
+        }
+    }
+
+    private static int status(URI address, String credentials) throws IOException {
+        var connection = (HttpURLConnection) address.toURL().openConnection();
+        if (credentials != null) {
+            connection.setRequestProperty("Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
+        }
+        try {
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
         }
     }
 

@@ -16,6 +16,7 @@ import moldau.cli.kafka.Scripts;
 import moldau.cli.migrate.MigrateCommand;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
+import moldau.cli.pod.PodPreparation;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
 import moldau.cli.race.RaceCommand;
@@ -58,7 +59,7 @@ final class Commands {
             "txn ls describe abort",
             "acl ls grant revoke explain",
             "quota ls set rm explain",
-            "cluster up status extensions kill stop start down",
+            "cluster up status extensions may-stop kill stop start down",
             "quorum status join leave",
             "broker ls drain",
             "balance",
@@ -125,6 +126,7 @@ final class Commands {
             case "complete" -> Completion.complete(terminal, rest);
             case "help", "-h", "--help" -> help(terminal, rest);
             case "version", "-V", "--version" -> version(terminal, rest);
+            case "prepare-pod" -> PodPreparation.run(terminal, rest);
             case "train" -> Training.serve(rest);
             case "tour" -> Training.tour(Main::run, String.join(" ", rest));
             default -> {

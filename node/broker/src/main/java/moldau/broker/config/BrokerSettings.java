@@ -229,6 +229,10 @@ public final class BrokerSettings {
             TABLE.add(ofString("moldau.http.listeners", "http://127.0.0.1:9080").internal()
                     .note("Address of the web console, the schema registry, metrics and health checks; empty turns "
                             + "them off."));
+    public static final Setting<Secret> MOLDAU_HTTP_PASSWORD =
+            TABLE.add(Setting.ofPassword("moldau.http.password").internal()
+                    .note("Password of the user `admin` in the web console of a node without authentication. With it, "
+                            + "`moldau.http.listeners` may name a network address, such as a container's."));
     public static final Setting<String> MOLDAU_METRICS_LISTENERS =
             TABLE.add(ofString("moldau.metrics.listeners", "").internal()
                     .note("Another address for metrics and health checks only, such as `http://0.0.0.0:9404`. Anyone "

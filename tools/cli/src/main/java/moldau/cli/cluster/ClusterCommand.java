@@ -19,7 +19,8 @@ import moldau.cli.terminal.Terminal;
 
 /// `moldau cluster up|status|extensions|kill|stop|start|down`.
 public final class ClusterCommand {
-    private static final List<String> VERBS = List.of("up", "status", "extensions", "kill", "stop", "start", "down");
+    private static final List<String> VERBS =
+            List.of("up", "status", "extensions", "may-stop", "kill", "stop", "start", "down");
     private static final int NODES_MAX = 9;
     private static final int PORT_MAX = 65_000;
     private static final int PORTS_TRIED = 100;
@@ -33,6 +34,7 @@ public final class ClusterCommand {
             case "up" -> up(terminal, rest);
             case "status" -> ClusterStatus.run(terminal, rest);
             case "extensions" -> ClusterExtensions.run(terminal, rest);
+            case "may-stop" -> MayStopCommand.run(terminal, rest);
             case "kill" -> kill(terminal, rest);
             case "stop" -> stop(terminal, rest);
             case "start" -> start(terminal, rest);

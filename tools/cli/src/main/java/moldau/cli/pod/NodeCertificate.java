@@ -1,0 +1,60 @@
+package moldau.cli.pod;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import moldau.base.tls.Authority;
+import moldau.cli.terminal.Failure;
+
+/// The certificate that all pods show to clients and to each other. A wrong one would only appear as handshakes that
+/// fail between the nodes, so it is checked before the node starts.
+record NodeCertificate(X509Certificate certificate) {
+    private static final int DNS_NAME = 2;
+    private static final List<String> SERVER_AND_CLIENT = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
+
+    static NodeCertificate read(Path file) {
+        try {
+            return new NodeCertificate(Authority.certificate(Files.readString(file)));
+        } catch (IOException | GeneralSecurityException e) {
+            throw PodPreparation.invalid(file + " is not a certificate in PEM format: " + e.getMessage());
+        }
+    }
+
+    /// Returns the principal under which nodes know each other.
+    String principal() {
+        String subject = certificate.getSubjectX500Principal().getName();
+        if (subject.isEmpty() || subject.contains(";")) {
+            throw PodPreparation.invalid("the TLS certificate needs a subject without a semicolon, such as a common"
+                    + " name, by which nodes recognize each other");
+        }
+        return "User:" + subject;
+    }
+
+    /// @throws Failure if nodes or clients would reject the certificate at one of these hosts
+    void expectToServe(List<String> hosts) {
+        try {
+            List<String> usages = certificate.getExtendedKeyUsage();
+            if (usages != null && !usages.containsAll(SERVER_AND_CLIENT)) {
+                throw PodPreparation.invalid("the TLS certificate must allow both server and client authentication,"
+                        + " because nodes also connect to each other with it");
+            }
+            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+            List<String> names = all == null ? List.of() : all.stream().filter(each -> each.get(0).equals(DNS_NAME))
+                    .map(each -> each.get(1).toString().toLowerCase(Locale.ROOT)).toList();
+            for (String host : hosts) {
+                String wildcard = "*" + host.substring(Math.max(0, host.indexOf('.')));
+                if (names.contains(host) || names.contains(wildcard)) continue;
+                throw PodPreparation.invalid("the TLS certificate is not valid for " + host + ": its DNS names are "
+                        + names).hint("add the name", wildcard);
+            }
+        } catch (CertificateParsingException e) {
+            throw PodPreparation.invalid("the TLS certificate cannot be read: " + e.getMessage());
+        }
+    }
+}
