@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import moldau.base.tls.Authority;
-import moldau.cli.terminal.Failure;
 
 /// The certificate that all pods show to clients and to each other. A wrong one would only appear as handshakes that
 /// fail between the nodes, so it is checked before the node starts.
@@ -36,7 +35,7 @@ record NodeCertificate(X509Certificate certificate) {
         return "User:" + subject;
     }
 
-    /// @throws Failure if nodes or clients would reject the certificate at one of these hosts
+    /// @throws moldau.cli.terminal.Failure if nodes or clients would reject the certificate at one of these hosts
     void expectToServe(List<String> hosts) {
         try {
             List<String> usages = certificate.getExtendedKeyUsage();
