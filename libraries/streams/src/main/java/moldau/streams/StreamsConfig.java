@@ -20,6 +20,7 @@ import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.serialization.Serde;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.ProducerSettings;
+import moldau.streams.engine.dsl.StoreSettings;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
@@ -275,12 +276,16 @@ public class StreamsConfig extends AbstractConfig {
         return new ConfigDef(DEFINITION);
     }
 
-    /// Commits are more frequent under exactly-once, where others see results only after them.
+    /// Two defaults depend on more than the settings' table. Commits are more frequent under exactly-once, where
+    /// others see results only after them. Without RocksDB's library, the stores of the DSL are in memory.
     @Override
     protected Map<String, Object> postProcessParsedConfig(Map<String, Object> parsedValues) {
         boolean isExact = EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG));
-        return isExact && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG)
-                ? Map.of(COMMIT_INTERVAL_MS_CONFIG, EXACTLY_ONCE_COMMIT_INTERVAL_MS) : Map.of();
+        Map<String, Object> changed = new HashMap<>(StoreSettings.defaultsWithoutRocksDb(originals()));
+        if (isExact && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG)) {
+            changed.put(COMMIT_INTERVAL_MS_CONFIG, EXACTLY_ONCE_COMMIT_INTERVAL_MS);
+        }
+        return changed;
     }
 
     private static String text(Object value) {

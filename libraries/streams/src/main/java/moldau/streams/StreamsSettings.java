@@ -69,7 +69,8 @@ public final class StreamsSettings {
                     .note("The old name of `deserialization.exception.handler`."));
     public static final Setting<String> DEFAULT_DSL_STORE =
             TABLE.add(ofString(StreamsConfig.DEFAULT_DSL_STORE_CONFIG, "rocksDB").oneOf("rocksDB", "in_memory").low()
-                    .note("The old way to say where the stores of the DSL are."));
+                    .note("The old way to say where the stores of the DSL are. Without `rocksdbjni` on the class path,"
+                            + " the default is `in_memory`."));
     public static final Setting<String> DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL =
             TABLE.add(ofString(StreamsConfig.DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL_CONFIG, "READ_UNCOMMITTED")
                     .oneOfIgnoringCase("READ_UNCOMMITTED", "READ_COMMITTED").low()
@@ -112,7 +113,8 @@ public final class StreamsSettings {
             TABLE.add(ofClass(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
                     BuiltInDslStoreSuppliers.RocksDBDslStoreSuppliers.class.getName())
                     .low()
-                    .note("Class that creates the state stores of the DSL."));
+                    .note("Class that creates the state stores of the DSL. Without `rocksdbjni` on the class path,"
+                            + " the default creates them in memory."));
     public static final Setting<Boolean> ENABLE_METRICS_PUSH =
             TABLE.add(ofBoolean(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, true).low()
                     .note("Whether brokers may ask for metrics."));

@@ -311,7 +311,8 @@ public final class ClassRunner {
         }
     }
 
-    /// Leaves out single invocations: named in the exclude file as Class#method|invocation, or done.
+    /// Leaves out single invocations: named in the exclude file as Class#method|invocation, or done. Where a test
+    /// shuffles its invocations, Class#method|~text names those that contain the text.
     public static final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext c) {
@@ -323,7 +324,10 @@ public final class ClassRunner {
                             + m
                             + "|"
                             + invocation(m, c.getDisplayName());
-            return EXCLUDED.contains(k) || DONE.contains(k)
+            String prefix = c.getRequiredTestClass().getName() + "#" + m + "|~";
+            boolean isNamedByPart = EXCLUDED.stream().anyMatch(
+                    each -> each.startsWith(prefix) && c.getDisplayName().contains(each.substring(prefix.length())));
+            return isNamedByPart || EXCLUDED.contains(k) || DONE.contains(k)
                     ? ConditionEvaluationResult.disabled("kit: excluded or done")
                     : ConditionEvaluationResult.enabled("");
         }

@@ -43,7 +43,7 @@ final class JudgedJars {
 
     private JudgedJars() {}
 
-    /// Writes the two jars into `folder`, and gives the whole class path.
+    /// Writes the three jars into `folder`, and gives the whole class path.
     static String classPath(Path folder) throws IOException {
         Path standIns = home(JudgedJars.class);
         List<Path> all = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -54,6 +54,7 @@ final class JudgedJars {
 
         var path = new ArrayList<>(List.of(standIns,
                 write(folder.resolve("ours.jar"), probed(ours)),
+                write(folder.resolve("changed-tests.jar"), FailureWording.changedTest()),
                 write(folder.resolve("emptied.jar"), emptied(apaches))));
         all.stream().filter(each -> !each.equals(standIns) && !ours.contains(each) && !apaches.contains(each))
                 .forEach(path::add);
@@ -116,8 +117,9 @@ final class JudgedJars {
 
     /// @param places jars, or folders of classes where the build has not packed them
     private static void read(List<Path> places, BiConsumer<String, byte[]> reader) throws IOException {
+        Map<String, Object> forThisJava = Map.of("releaseVersion", Runtime.version());
         for (Path place : places) {
-            try (FileSystem jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
+            try (FileSystem jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place, forThisJava)) {
                 Path root = jar == null ? place : jar.getPath("/");
                 try (Stream<Path> walk = Files.walk(root)) {
                     for (Path file : walk.filter(Files::isRegularFile).toList()) {

@@ -12,7 +12,7 @@ import moldau.streams.state.DslStoreSuppliers;
 import org.slf4j.LoggerFactory;
 
 /// What the application's settings say of stores that the program did not choose itself.
-record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
+public record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
     private static final String SUPPLIERS = StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG;
     private static final String TYPE = StreamsConfig.DEFAULT_DSL_STORE_CONFIG;
     private static final String FORMAT = StreamsConfig.DSL_STORE_FORMAT_CONFIG;
@@ -20,6 +20,14 @@ record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
 
     static StoreSettings of(Map<String, ?> settings) {
         return new StoreSettings(suppliers(settings), format(settings.get(FORMAT)));
+    }
+
+    /// The values that [StreamsConfig] must report so that it agrees with the stores. There are none if RocksDB is
+    /// on the class path, or if the settings name the class that makes the stores.
+    public static Map<String, Object> defaultsWithoutRocksDb(Map<String, ?> settings) {
+        boolean isChosen = settings.get(SUPPLIERS) != null || StreamsConfig.ROCKS_DB.equals(settings.get(TYPE));
+        return isChosen || isRocksDbThere() ? Map.of() : Map.of(TYPE, StreamsConfig.IN_MEMORY,
+                SUPPLIERS, BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
     }
 
     private static DslStoreSuppliers suppliers(Map<String, ?> settings) {

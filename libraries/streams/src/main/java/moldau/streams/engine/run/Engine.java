@@ -541,7 +541,7 @@ public final class Engine {
             throw new StreamsStoppedException("The instance is " + lifecycle.state()
                     + " and no longer answers queries");
         }
-        return queries().query(request);
+        return lifecycle.hasRun() ? queries().query(request) : queries().queryWhileStarting(request);
     }
 
     public Collection<StreamsMetadata> instances() {

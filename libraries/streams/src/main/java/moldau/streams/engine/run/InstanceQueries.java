@@ -185,6 +185,10 @@ final class InstanceQueries {
 
     /// Asks all partitions that are wanted and here.
     <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
+        return query(request, open.get());
+    }
+
+    private <R> StateQueryResult<R> query(StateQueryRequest<R> request, List<OpenTask> tasks) {
         String name = request.getStoreName();
         mustBeKnown(name);
         StateQueryResult<R> result = new StateQueryResult<>();
@@ -197,7 +201,7 @@ final class InstanceQueries {
         }
         Set<Integer> missing = request.isAllPartitions()
                 ? new HashSet<>() : new HashSet<>(request.getPartitions());
-        for (OpenTask each : open.get()) {
+        for (OpenTask each : tasks) {
             StateStore store = each.stores().get(name);
             int partition = each.id().partition();
             // Left out, the partition would seem to be empty.
@@ -216,6 +220,16 @@ final class InstanceQueries {
                     "Partition " + partition + " of " + name + " is not open on this instance"));
         }
         return result;
+    }
+
+    /// As [#query], before the instance has first run. Programs for Kafka Streams wait for a start by asking until the
+    /// result lists their partitions. So it lists none until all are open, as it does before the first assignment.
+    <R> StateQueryResult<R> queryWhileStarting(StateQueryRequest<R> request) {
+        String name = request.getStoreName();
+        List<OpenTask> tasks = open.get();
+        boolean isOpening = request.isAllPartitions()
+                && tasks.stream().anyMatch(each -> isRestoring(each, name) && !each.stores().containsKey(name));
+        return isOpening ? new StateQueryResult<>() : query(request, tasks);
     }
 
     private static <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request, QueryConfig config) {

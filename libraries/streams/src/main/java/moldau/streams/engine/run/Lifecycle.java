@@ -19,6 +19,7 @@ final class Lifecycle {
     private final String name;
     private final CountDownLatch over = new CountDownLatch(1);
     private State state = CREATED;
+    private boolean hasRun;
     private KafkaStreams.StateListener listener;
 
     Lifecycle(String name) {
@@ -46,6 +47,7 @@ final class Lifecycle {
             if (state == next || !state.isValidTransition(next)) return false;
             before = state;
             state = next;
+            hasRun |= next == RUNNING;
             told = listener;
         }
         try {
@@ -57,6 +59,11 @@ final class Lifecycle {
             if (next.hasCompletedShutdown()) over.countDown();
         }
         return true;
+    }
+
+    /// Whether the state has ever been `RUNNING`.
+    synchronized boolean hasRun() {
+        return hasRun;
     }
 
     synchronized boolean isOver() {

@@ -60,5 +60,10 @@ class OwnTasksTest {
 
         assertEquals(Set.of(1), results.keySet());
         assertEquals(FailureReason.NOT_PRESENT, results.get(1).getFailureReason());
+
+        var all = StateQueryRequest.inStore("latest").withQuery(RangeQuery.withNoBounds());
+        assertEquals(Map.of(), queries.queryWhileStarting(all).getPartitionResults());
+        assertEquals(FailureReason.NOT_PRESENT, queries.queryWhileStarting(all.withPartitions(Set.of(1)))
+                .getPartitionResults().get(1).getFailureReason());
     }
 }
