@@ -76,6 +76,13 @@
     <spring-kafka.version>4.2.0</spring-kafka.version>
     <kafka.version>4.4.0</kafka.version>
 
+    <!-- A module whose jar must run on Java 17 skips no more. If its tests run there too, it also sets the second. -->
+    <backport.skip>true</backport.skip>
+    <older.java.skip>true</older.java.skip>
+    <backport.package>moldau.base.backport</backport.package>
+    <!-- Every such module builds on core/base, which is built after these classes. -->
+    <backport.classes>${maven.multiModuleProjectDirectory}/core/codegen/target/classes</backport.classes>
+
     <!-- A module whose tests have a class Fuzzing names it and skips no more. -->
     <fuzz.skip>true</fuzz.skip>
     <fuzz.class/>
@@ -222,6 +229,33 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- docs/internals/decisions/0014-java-17-by-rewriting-classes.md -->
+            <id>backport</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${backport.skip}</skip>
+              <executable>java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <argument>${backport.classes}</argument>
+                <argument>moldau.schema.backport.Backport</argument>
+                <argument>${backport.package}</argument>
+                <classpath/>
+                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
     <pluginManagement>
       <plugins>
@@ -321,6 +355,63 @@
         <groups>long</groups>
         <excludedGroups/>
       </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Dolder.java=JDK: also runs the libraries' tests, but for the long ones, on that JDK 17 or 21. -->
+      <id>older-java</id>
+      <activation><property><name>older.java</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Tests are written in Java 25 too. -->
+                <id>backport-tests</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${older.java.skip}</skip>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-classpath</argument>
+                    <argument>${backport.classes}</argument>
+                    <argument>moldau.schema.backport.Backport</argument>
+                    <argument>${backport.package}</argument>
+                    <classpath/>
+                    <argument>${project.build.testOutputDirectory}</argument>
+                    <argument>${project.build.directory}/older-java/test-classes</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older-java</id>
+                <phase>integration-test</phase>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <skip>${older.java.skip}</skip>
+                  <jvm>${older.java}/bin/java</jvm>
+                  <argLine>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                  <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+                  <testClassesDirectory>${project.build.directory}/older-java/test-classes</testClassesDirectory>
+                  <groups>!long</groups>
+                  <reportNameSuffix>older-java</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-tests</id>

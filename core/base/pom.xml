@@ -15,9 +15,13 @@
   <properties>
     <fuzz.class>moldau.base.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
+    <backport.skip>false</backport.skip>
+    <older.java.skip>false</older.java.skip>
   </properties>
 
   <dependencies>
+    <!-- Build time only: rewrites the libraries' jars for Java 17. -->
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-schema</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -47,4 +51,55 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>older-java</id>
+      <activation><property><name>older.java</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The libraries' tests use it. -->
+                <id>backport-simulated-machine</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-classpath</argument>
+                    <argument>${backport.classes}</argument>
+                    <argument>moldau.schema.backport.Backport</argument>
+                    <argument>${backport.package}</argument>
+                    <classpath/>
+                    <argument>${project.build.directory}/${project.build.finalName}-sim.jar</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older-java</id>
+                <configuration>
+                  <additionalClasspathElements>
+                    <element>${project.build.directory}/${project.build.finalName}-sim.jar</element>
+                  </additionalClasspathElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moldau-schema</artifactId>
   <name>moldau-schema</name>
-  <description>Build time only: reads the notation of messages and records, writes Java.</description>
+  <description>Build time only: generates the messages and records, and rewrites the libraries for Java 17.</description>
 
   <properties>
     <!-- It is no library. -->

@@ -15,6 +15,8 @@
   <properties>
     <fuzz.class>moldau.wire.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
+    <backport.skip>false</backport.skip>
+    <older.java.skip>false</older.java.skip>
   </properties>
 
   <dependencies>

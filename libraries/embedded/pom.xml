@@ -12,6 +12,11 @@
   <name>moldau-test</name>
   <description>A real node in the process of a test, with a clock to set and faults to order; for JUnit and Spring.</description>
 
+  <properties>
+    <backport.skip>false</backport.skip>
+    <older.java.skip>false</older.java.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

@@ -27,6 +27,7 @@
     <maven.javadoc.skip>${maven.source.skip}</maven.javadoc.skip>
     <sources.jars/>
     <sources.folder>${project.build.directory}/renamed-sources</sources.folder>
+    <backport.package>moldau.swap.base.backport</backport.package>
   </properties>
 
   <build>
@@ -49,6 +50,7 @@
                   <argument>-classpath</argument>
                   <classpath>
                     <dependency>dev.moldau:moldau-swap-renamer</dependency>
+                    <dependency>dev.moldau:moldau-schema</dependency>
                   </classpath>
                   <argument>moldau.swap.renamer.Renamer</argument>
                   <argument>${project.build.outputDirectory}</argument>
@@ -95,6 +97,7 @@
                     <argument>-classpath</argument>
                     <classpath>
                       <dependency>dev.moldau:moldau-swap-renamer</dependency>
+                      <dependency>dev.moldau:moldau-schema</dependency>
                     </classpath>
                     <argument>moldau.swap.renamer.Renamer</argument>
                     <argument>${sources.folder}</argument>

@@ -12,6 +12,11 @@
   <name>moldau-streams-test</name>
   <description>TopologyTestDriver: a topology on trial, without a broker.</description>
 
+  <properties>
+    <backport.skip>false</backport.skip>
+    <older.java.skip>false</older.java.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>

@@ -15,6 +15,7 @@
   <properties>
     <fuzz.class>moldau.log.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
+    <backport.skip>false</backport.skip>
   </properties>
 
   <dependencies>

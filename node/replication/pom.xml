@@ -12,6 +12,10 @@
   <name>moldau-replication</name>
   <description>How one log becomes the same log on several machines. No I/O.</description>
 
+  <properties>
+    <backport.skip>false</backport.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

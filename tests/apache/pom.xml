@@ -21,6 +21,8 @@
     <kafka.tests>quick</kafka.tests>
     <kafka.tests.jobs>1</kafka.tests.jobs>
     <maven.install.skip>true</maven.install.skip>
+    <backport.package>moldau.swap.base.backport</backport.package>
+    <older.java.skip>false</older.java.skip>
   </properties>
 
   <dependencies>

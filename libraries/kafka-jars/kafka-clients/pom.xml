@@ -14,6 +14,7 @@
   <properties>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../../core/base/target/moldau-base-${project.version}-sources.jar${path.separator}../../../core/wire/target/moldau-wire-${project.version}-sources.jar${path.separator}../../client/target/moldau-client-${project.version}-sources.jar</sources.jars>
+    <backport.skip>false</backport.skip>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <properties>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../streams-test/target/moldau-streams-test-${project.version}-sources.jar</sources.jars>
+    <backport.skip>false</backport.skip>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <properties>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../streams/target/moldau-streams-${project.version}-sources.jar</sources.jars>
+    <backport.skip>false</backport.skip>
   </properties>
 
   <dependencies>

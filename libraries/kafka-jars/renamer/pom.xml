@@ -10,4 +10,8 @@
   <artifactId>moldau-swap-renamer</artifactId>
   <name>moldau-swap-renamer</name>
   <description>Build time only: gives our compiled classes Apache's names.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-schema</artifactId></dependency>
+  </dependencies>
 </project>

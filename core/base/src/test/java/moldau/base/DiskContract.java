@@ -12,6 +12,7 @@ import moldau.base.fault.DiskFault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 
 /// What every disk promises.
 public abstract class DiskContract {
@@ -49,6 +50,7 @@ public abstract class DiskContract {
     }
 
     @Test
+    @EnabledForJreRange(minVersion = 23, disabledReason = "syncfs needs the foreign function API of Java 23")
     void everythingCanBeSyncedInOneGo() {
         assertTrue(disk.canSyncAll());
         disk.createDirectory(TOPIC);

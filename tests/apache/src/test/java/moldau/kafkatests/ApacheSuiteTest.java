@@ -20,7 +20,8 @@ import org.junit.jupiter.api.TestFactory;
 ///
 /// `-Dkafka.tests` chooses: `quick` for the classes that need no node, `all`, or simple names with commas between.
 class ApacheSuiteTest {
-    private static final Path FOLDER = Path.of("target", "apache-suite").toAbsolutePath();
+    private static final Path FOLDER =
+            Path.of("target", "apache-suite", "java-" + Runtime.version().feature()).toAbsolutePath();
 
     @TestFactory
     Stream<DynamicTest> whatHasPassedPasses() throws Exception {

@@ -73,12 +73,14 @@ final class SuiteRun {
     private List<String> command(int job, Path home, Path list, Path results) throws IOException {
         var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx700m", "-Xss2m",
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+EnableDynamicAgentLoading",
-                "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")),
                 "-Dkit.dir=" + Files.createDirectories(home.resolve("nodes")),
                 "-Dkit.checkout=" + Path.of("../..").toRealPath(),
                 "-Dkit.port=" + (FIRST_PORT + 1000 * job),
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
+        if (Runtime.version().feature() >= 24) {
+            command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
+        }
         for (String each : OPENED) command.add("--add-opens=java.base/" + each + "=ALL-UNNAMED");
         command.addAll(List.of("-cp", classPath, ClassRunner.class.getName(), list.toString(), results.toString(),
                 "" + SECONDS_OF_A_TEST, folder.resolve("left-out.tsv").toString()));

@@ -180,7 +180,7 @@ class ArchitectureTest {
                         "moldau.base.os..", "moldau.base.sim..", "moldau.s3..", "moldau.client..", "moldau.cli..",
                                 "moldau.streams..",
                         "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
-                                "moldau.registry..", "moldau.schema..", "moldau.test..")));
+                                "moldau.registry..", "moldau.schema..", "moldau.test..", "moldau.base.backport..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {

@@ -9,9 +9,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
+import moldau.base.backport.NeedsNewerJava;
 
 /// What Linux can do with a file and the JDK cannot. Loaded when first needed: most lives do
 /// without.
+@NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class LinuxCalls {
     /// `O_RDONLY | O_CLOEXEC`.
     static final int READ = 0x80000;
@@ -34,8 +36,11 @@ final class LinuxCalls {
 
     private LinuxCalls() {}
 
-    static boolean areAvailable() {
-        return System.getProperty("os.name").equals("Linux");
+    /// It is a class of its own, so that asking does not link the functions.
+    static final class Support {
+        /// The foreign function API has had all methods that we use since Java 23.
+        static final boolean EXISTS = System.getProperty("os.name").equals("Linux")
+                && Runtime.version().feature() >= 23;
     }
 
     /// One call with a descriptor.

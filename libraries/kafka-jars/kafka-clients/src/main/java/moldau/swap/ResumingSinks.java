@@ -1,33 +1,28 @@
 package moldau.swap;
 
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 
-/// Refuses the sinks that resume a transaction after a restart by setting private fields of Apache's producer. They
-/// would otherwise write records first, and fail at a checkpoint with an error that does not say why.
+/// Recognizes the sinks that store a transaction's producer id and epoch, and commit it with another producer after a
+/// restart. They were written for transactions that share one epoch: Hazelcast reads the epoch only once, and Flink
+/// commits some transactions twice. With an epoch for each transaction (KIP-890), Hazelcast would lose records.
 public final class ResumingSinks {
-    private static final Map<String, String> BY_CLASS_PREFIX = Map.of(
-            "org.apache.flink.connector.kafka.sink.", "Flink's",
-            "org.apache.flink.streaming.connectors.kafka.", "Flink's",
-            "com.hazelcast.jet.kafka.impl.WriteKafkaP", "Hazelcast's");
+    private static final List<String> SUPPORTED =
+            List.of("org.apache.flink.connector.kafka.sink.", "com.hazelcast.jet.kafka.impl.WriteKafkaP");
+    private static final String REMOVED_FROM_FLINK = "org.apache.flink.streaming.connectors.kafka.";
 
     private ResumingSinks() {}
 
-    /// The build puts a call of this method at the start of the producer's `initTransactions`.
+    /// Whether the producer is a subclass that such a sink has made, or such a sink is among the callers.
     ///
-    /// @throws UnsupportedOperationException if such a sink is among the callers
-    public static void refuse() {
-        StackWalker.getInstance().walk(frames -> frames.map(frame -> ownerOf(frame.getClassName()))
-                .filter(Objects::nonNull).findFirst()).ifPresent(owner -> {
-                    throw new UnsupportedOperationException(owner + " exactly-once Kafka sink does not work with"
-                            + " Moldau's replacement for kafka-clients, because it sets private fields of Apache's"
-                            + " producer. Use at-least-once delivery, or Apache's kafka-clients jar, which works with"
-                            + " Moldau's brokers.");
-                });
-    }
-
-    private static String ownerOf(String className) {
-        return BY_CLASS_PREFIX.entrySet().stream().filter(each -> className.startsWith(each.getKey()))
-                .map(Map.Entry::getValue).findFirst().orElse(null);
+    /// @throws UnsupportedOperationException for Flink's old sink, before it has written anything
+    public static boolean use(Class<?> producerType) {
+        if (SUPPORTED.stream().anyMatch(producerType.getName()::startsWith)) return true;
+        List<String> callers = StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName).toList());
+        if (callers.stream().anyMatch(caller -> SUPPORTED.stream().anyMatch(caller::startsWith))) return true;
+        if (callers.stream().noneMatch(caller -> caller.startsWith(REMOVED_FROM_FLINK))) return false;
+        throw new UnsupportedOperationException("Flink's old FlinkKafkaProducer does not work with exactly-once on"
+                + " Moldau's replacement for kafka-clients. Use Flink's KafkaSink, or Apache's kafka-clients jar,"
+                + " which works with Moldau's brokers.");
     }
 }

@@ -54,8 +54,9 @@ final class BatchSender {
         this.ids = new ProducerIdRequests(links, leaders, gathered, identity, alarm);
         this.requests = new ProduceRequests(links, leaders, limits, identity, observer);
         this.settlement = new BatchSettlement(links, limits, gathered, identity, observer);
+        identity.transactionalId = limits.transactionalId();
         this.transactions = machine == null ? null : new TransactionDriver(machine, links,
-                new TransactionRequests(links, leaders, limits.transactionalId(), limits.transactionTimeoutMs()),
+                new TransactionRequests(links, leaders, identity, limits.transactionTimeoutMs()),
                 gathered, identity, alarm, limits.blockMs());
     }
 

@@ -73,7 +73,7 @@ final class ProduceRequests {
             rows.add(new ProduceRequest.Topic(each.getKey(), id, each.getValue()));
         }
         short versionMax = leaving.sharesEpoch ? SHARED_EPOCH_MAX : haveIds ? Short.MAX_VALUE : WITHOUT_IDS_MAX;
-        var request = ProduceRequest.DEFAULT.withTransactionalId(limits.transactionalId())
+        var request = ProduceRequest.DEFAULT.withTransactionalId(identity.transactionalId)
                 .withAcks(limits.acks()).withTimeoutMs(limits.requestTimeoutMs()).withTopicData(rows);
         observer.requestSent();
         return links.ask(leaving.at, request, versionMax)

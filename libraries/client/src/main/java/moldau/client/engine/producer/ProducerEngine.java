@@ -94,6 +94,16 @@ public final class ProducerEngine {
         return sender.transactions;
     }
 
+    /// The value of the setting `transactional.id`; null if there is none.
+    public String transactionalId() {
+        return limits.transactionalId();
+    }
+
+    /// Of a producer with transactions. It can also be asked when the producer is closed.
+    public TransactionDriver.ProducerEpoch epoch() {
+        return sender.transactions.epoch();
+    }
+
     private void checkOpen() {
         if (isClosing.get()) throw new IllegalStateException("the producer is closed");
         links.failure().check();

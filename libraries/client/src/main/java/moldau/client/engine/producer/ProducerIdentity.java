@@ -7,6 +7,8 @@ import moldau.wire.batch.Sequence;
 /// What a producer is to brokers: an id and an epoch, by which they know a batch that comes twice
 /// (KIP-98). Guarded by the [Accumulator]'s monitor.
 final class ProducerIdentity {
+    /// Null without transactions. It changes only between transactions, and is read without the monitor.
+    volatile String transactionalId;
     private long id = Batch.NO_PRODUCER_ID;
     private short epoch = Batch.NO_PRODUCER_EPOCH;
     private boolean asked;

@@ -30,6 +30,9 @@ public final class TransactionDriver {
     /// The markers of the transaction before are being written: they take no longer.
     private static final long CONCURRENT_NANOS = 20_000_000;
 
+    /// Both are -1 before the producer is initialized.
+    public record ProducerEpoch(long producerId, short epoch) {}
+
     final TransactionMachine machine;
     private final Links links;
     private final TransactionRequests requests;
@@ -58,6 +61,28 @@ public final class TransactionDriver {
 
     public void init() {
         call(machine::init, blockMs);
+    }
+
+    /// See [TransactionMachine#startOver].
+    public void startOver(String transactionalId, boolean keepsEpoch) {
+        synchronized (gathered) {
+            machine.startOver(transactionalId, keepsEpoch);
+            identity.transactionalId = transactionalId;
+        }
+    }
+
+    /// See [TransactionMachine#resume].
+    public void resume(ProducerEpoch of) {
+        synchronized (gathered) {
+            machine.resume(of.producerId(), of.epoch());
+            alarm.wake();
+        }
+    }
+
+    public ProducerEpoch epoch() {
+        synchronized (gathered) {
+            return machine.epoch();
+        }
     }
 
     public void begin() {

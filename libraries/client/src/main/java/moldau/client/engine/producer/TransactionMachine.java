@@ -54,7 +54,7 @@ import moldau.wire.batch.Batch;
 final class TransactionMachine {
     private enum Stage { NEW, INITIALIZING, READY, OPEN, ABORTABLE, COMMITTING, ABORTING, RENEWING, FATAL }
 
-    private final String subject;
+    private String subject;
     /// Whether a transaction begins with its first record, and [#init] may come again: the plain face's way.
     private final boolean beginsItself;
     private final List<TransactionEffect> effects = new ArrayList<>();
@@ -69,6 +69,8 @@ final class TransactionMachine {
     private long producerId = Batch.NO_PRODUCER_ID;
     private short producerEpoch = Batch.NO_PRODUCER_EPOCH;
     private boolean hasOwnEpoch;
+    /// Whether the program stores the epoch, so that another producer can commit in its place: see [#startOver].
+    private boolean keepsEpoch;
     /// Whether a request of this epoch may still be on its way, or a sequence number is lost.
     private boolean isEpochSpoilt;
 
@@ -106,6 +108,39 @@ final class TransactionMachine {
         giveUp(aborted(), false);
         finish(new TransactionFailure(aborted(), false, false));
         return start(Call.Kind.INIT, Stage.INITIALIZING);
+    }
+
+    /// Makes this a producer that has not been initialized, under another transactional id or the same.
+    ///
+    /// @param keepsEpoch whether all transactions share the epoch that [#init] gets, as before KIP-890. Only an abort
+    ///     that drops records then renews the epoch.
+    void startOver(String transactionalId, boolean keepsEpoch) {
+        checkUsable("A change of the transactional id");
+        if (stage != Stage.NEW && stage != Stage.READY) {
+            throw new IllegalStateException("The transactional id cannot change while a transaction is open");
+        }
+        assert asked == null : "the answer for " + subject + " would count for " + transactionalId;
+        this.subject = "transactional id " + transactionalId;
+        this.keepsEpoch = keepsEpoch;
+        stage = Stage.NEW;
+    }
+
+    /// Takes the place of the producer that opened a transaction, in order to commit or abort it.
+    void resume(long itsProducerId, short itsEpoch) {
+        if (stage != Stage.NEW || !keepsEpoch) {
+            throw new IllegalStateException("Only a producer that is not initialized can resume a transaction");
+        }
+        producerId = itsProducerId;
+        producerEpoch = itsEpoch;
+        hasOwnEpoch = false;
+        isEpochSpoilt = false;
+        isAnnounced = true;
+        effects.add(new Renumber(producerId, producerEpoch));
+        stage = Stage.OPEN;
+    }
+
+    TransactionDriver.ProducerEpoch epoch() {
+        return new TransactionDriver.ProducerEpoch(producerId, producerEpoch);
     }
 
     void begin() {
@@ -330,7 +365,7 @@ final class TransactionMachine {
         Question question = asked;
         assert question != null : "an answer without a question";
         asked = null;
-        if (answer.isSilence()) isEpochSpoilt = true;
+        if (answer.isSilence() && !keepsEpoch) isEpochSpoilt = true;
         if (!isAwaited(question)) return;
         if (answer.failure() == null) granted(question, answer);
         else if (Errors.retriable(answer.error())) lastError = answer.error();
@@ -358,7 +393,7 @@ final class TransactionMachine {
             case CommitOffsets _ -> effects.add(new Return(offsets.removeFirst().call(), null));
             case End _ -> {
                 if (hasOwnEpoch) become(answer);
-                else if (isEpochSpoilt || answer.offersEpochs()) stage = Stage.RENEWING;
+                else if (isEpochSpoilt || answer.offersEpochs() && !keepsEpoch) stage = Stage.RENEWING;
                 else ready();
             }
         }
@@ -399,7 +434,7 @@ final class TransactionMachine {
     private void become(CoordinatorAnswer answer) {
         producerId = answer.producerId();
         producerEpoch = answer.producerEpoch();
-        hasOwnEpoch = answer.offersEpochs();
+        hasOwnEpoch = answer.offersEpochs() && !keepsEpoch;
         isEpochSpoilt = false;
         effects.add(new Renumber(producerId, producerEpoch));
         ready();

@@ -61,9 +61,11 @@ final class TransactionRequests {
 
     private final Links links;
     private final Leaders leaders;
-    private final String id;
+    private final ProducerIdentity identity;
     private final int timeoutMs;
     private final Map<Key, Endpoint> coordinators = new HashMap<>();
+    /// The transactional id of the latest question.
+    private String id;
 
     /// What has a coordinator.
     private record Key(byte type, String name) {
@@ -73,15 +75,20 @@ final class TransactionRequests {
         }
     }
 
-    TransactionRequests(Links links, Leaders leaders, String id, int timeoutMs) {
+    TransactionRequests(Links links, Leaders leaders, ProducerIdentity identity, int timeoutMs) {
         this.links = links;
         this.leaders = leaders;
-        this.id = id;
+        this.identity = identity;
         this.timeoutMs = timeoutMs;
     }
 
     /// @return never exceptionally
     CompletableFuture<CoordinatorAnswer> ask(Ask ask) {
+        if (!identity.transactionalId.equals(id)) {
+            // Flink gives its producer a new id at every checkpoint.
+            coordinators.remove(new Key(TRANSACTION, id));
+            id = identity.transactionalId;
+        }
         Key key = ask.question() instanceof CommitOffsets offsets
                 ? new Key(GROUP, offsets.group().groupId()) : new Key(TRANSACTION, id);
         return coordinator(key)

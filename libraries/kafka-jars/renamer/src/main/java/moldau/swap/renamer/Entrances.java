@@ -10,6 +10,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.Set;
+import moldau.schema.backport.CodeChanges;
 
 /// The classes with which programs begin. Before one of them is used, `ApacheBeside` has a look at the class path.
 final class Entrances {

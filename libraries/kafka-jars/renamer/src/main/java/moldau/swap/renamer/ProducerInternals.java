@@ -6,28 +6,24 @@ import static java.lang.constant.ConstantDescs.CD_List;
 import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
-import static java.lang.constant.ConstantDescs.MTD_void;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
+import moldau.schema.backport.CodeChanges;
 
-/// Prepares the producer for libraries that use private fields of Apache's. It gets the fields that tracing agents
-/// read (`moldau.swap.AgentValues`), and refuses the sinks that write to others (`moldau.swap.ResumingSinks`).
+/// Gives the producer the private fields of Apache's that tracing agents read (`moldau.swap.AgentValues`).
 final class ProducerInternals {
     private static final String NAME = "org/apache/kafka/clients/producer/KafkaProducer";
     private static final ClassDesc PRODUCER = ClassDesc.ofInternalName(NAME);
     private static final ClassDesc GIVEN = ClassDesc.of("moldau.swap.client.config.Given");
     private static final ClassDesc VALUES = ClassDesc.of("moldau.swap.AgentValues");
-    private static final ClassDesc SINKS = ClassDesc.of("moldau.swap.ResumingSinks");
     /// When the constructor has set this field, the settings are checked and the engine has not started yet.
     private static final String LAST_BEFORE_ENGINE = "interceptors";
     private static final List<Field> FIELDS = List.of(
@@ -41,7 +37,7 @@ final class ProducerInternals {
     private ProducerInternals() {}
 
     static byte[] added(String name, byte[] classFile) {
-        return name.equals(NAME) ? refusingSinks(withAgentFields(classFile)) : classFile;
+        return name.equals(NAME) ? withAgentFields(classFile) : classFile;
     }
 
     private static byte[] withAgentFields(byte[] classFile) {
@@ -69,20 +65,5 @@ final class ProducerInternals {
                     .aload(code.receiverSlot()).swap().putfield(PRODUCER, each.name(), each.type());
         }
         code.pop();
-    }
-
-    private static byte[] refusingSinks(byte[] classFile) {
-        return CodeChanges.applied(ClassFile.of().parse(classFile),
-                method -> method.methodName().equalsString("initTransactions"), new CodeTransform() {
-                    @Override
-                    public void atStart(CodeBuilder code) {
-                        code.invokestatic(SINKS, "refuse", MTD_void);
-                    }
-
-                    @Override
-                    public void accept(CodeBuilder code, CodeElement element) {
-                        code.with(element);
-                    }
-                });
     }
 }

@@ -7,7 +7,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.stream.Stream;
+import moldau.schema.backport.ConstantTexts;
 
 /// `Renamer FOLDER CLASS_PATH` writes the classes of our modules into the folder, under the names of [SwapNames].
 /// Given the jars of their sources, it writes those.
@@ -41,7 +43,9 @@ public final class Renamer {
 
     /// @param module its jar, or its folder of classes where the build has not packed them
     private void copyModule(Path module) throws IOException {
-        try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module)) {
+        // The build rewrites the renamed classes for Java 17 later, so they must be the compiler's originals.
+        Map<String, Object> originals = Map.of("releaseVersion", Runtime.version());
+        try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module, originals)) {
             Path root = jar == null ? module : jar.getPath("/");
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path each : files.filter(Files::isRegularFile).toList()) {
@@ -67,7 +71,7 @@ public final class Renamer {
             byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
             byte[] complete = ProducerInternals.added(name, RemovedMethods.restored(name, linkable));
-            Files.write(target, Entrances.watched(name, complete));
+            Files.write(target, Entrances.watched(name, ProducerTransactions.added(name, complete)));
         } else if (path.endsWith(RenamedSource.JAVA)) {
             Files.writeString(target, RenamedSource.of(file));
         } else {

@@ -25,6 +25,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import moldau.schema.backport.CodeChanges;
 
 /// Apache's suppliers of processors declare `get()` anew, with the processor as its erased type; ours inherit the one
 /// that gives an `Object`. To source code that is the same, but a compiled program links by the erased type. So the

@@ -26,12 +26,14 @@ final class CompiledClasses {
 
     /// @param places jars, or folders of classes
     CompiledClasses(List<Path> places) throws IOException {
+        Map<String, Object> forThisJava = Map.of("releaseVersion", Runtime.version());
         for (Path place : places) {
-            try (FileSystem jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
+            try (FileSystem jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place, forThisJava)) {
                 Path root = jar == null ? place : jar.getPath("/");
                 try (Stream<Path> walk = Files.walk(root)) {
                     for (Path each : walk.filter(file -> file.toString().endsWith(".class")).toList()) {
                         String path = root.relativize(each).toString();
+                        if (path.startsWith("META-INF/")) continue;
                         files.put(path.substring(0, path.lastIndexOf('.')), Files.readAllBytes(each));
                     }
                 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.server.Server;
-import org.apache.flink.connector.kafka.sink.StandInSink;
+import org.apache.flink.streaming.connectors.kafka.StandInSink;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.streams.Topology;
 import org.junit.jupiter.api.Test;
@@ -50,9 +50,9 @@ class SwappedProgramTest {
     }
 
     @Test
-    void aSinkThatResumesTransactionsIsRefusedBeforeItWrites() throws Exception {
+    void flinksOldSinkIsRefusedBeforeItWrites() throws Exception {
         String said = run(List.of(), StandInSink.class, "127.0.0.1:9").out().toString();
-        assertTrue(said.contains("Flink's exactly-once Kafka sink does not work"), said);
+        assertTrue(said.contains("FlinkKafkaProducer does not work with exactly-once"), said);
     }
 
     @Test

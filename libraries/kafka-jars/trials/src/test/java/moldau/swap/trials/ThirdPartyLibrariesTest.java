@@ -91,6 +91,17 @@ class ThirdPartyLibrariesTest {
         }
     }
 
+    @Test
+    void theExactlyOnceSinksCommitAfterARestartWhatTheyHadPrepared() throws Exception {
+        try (Server server = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true"))) {
+            ProcessBuilder program = Said.onOurJars(jars("(flink|hazelcast)"),
+                    List.of(ResumingProgram.class.getName(), server.bootstrapServers()));
+            assertEquals(List.of("a commit after a takeover: ProducerFencedException",
+                            "flink: [first, second, third]", "hazelcast: [first, second, third]"),
+                    Said.by(program, folder).out());
+        }
+    }
+
     /// @param start a pattern for the start of their names
     private static List<Path> jars(String start) throws IOException {
         try (Stream<Path> files = Files.list(jars)) {

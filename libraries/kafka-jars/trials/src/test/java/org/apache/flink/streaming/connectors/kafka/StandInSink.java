@@ -1,10 +1,10 @@
-package org.apache.flink.connector.kafka.sink;
+package org.apache.flink.streaming.connectors.kafka;
 
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// Starts transactions from the package of Flink's sink, by which the producer recognizes that sink.
+/// Starts transactions from the package of Flink's old sink, by which the producer recognizes that sink.
 public final class StandInSink {
     private StandInSink() {}
 

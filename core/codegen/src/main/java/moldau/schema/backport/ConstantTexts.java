@@ -1,4 +1,4 @@
-package moldau.swap.renamer;
+package moldau.schema.backport;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,12 +10,12 @@ import java.util.function.UnaryOperator;
 
 /// Changes the texts in the constant pool of a class file. Every name, descriptor and string of a class is one of
 /// them, and the rest of the file refers to them by number: so no use of a name is missed, and no code is touched.
-final class ConstantTexts {
+public final class ConstantTexts {
     private static final int MAGIC_AND_VERSION_BYTES = 8;
 
     private ConstantTexts() {}
 
-    static byte[] changed(byte[] classFile, UnaryOperator<String> change) throws IOException {
+    public static byte[] changed(byte[] classFile, UnaryOperator<String> change) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(classFile));
         var bytes = new ByteArrayOutputStream(classFile.length + classFile.length / 4);
         var out = new DataOutputStream(bytes);
