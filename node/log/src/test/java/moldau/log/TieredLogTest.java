@@ -50,7 +50,7 @@ final class TieredLogTest {
     private static final SegmentObjects.Form PLAIN = new SegmentObjects.Form("a/", 150, false, false, null, Map.of());
 
     private final SimDisk disk = Written.disk();
-    private final TierCatalog catalog = new TierCatalog(_ -> true);
+    private final TierCatalog catalog = new TierCatalog();
     private FaultyStore store = new FaultyStore(0);
     private SegmentObjects objects = new SegmentObjects(store, PLAIN, 0);
     private Log log = Written.create(disk, TIERED);

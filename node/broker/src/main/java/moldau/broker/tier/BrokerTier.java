@@ -34,7 +34,7 @@ public final class BrokerTier {
     private static final int RUN_BYTES_MIN = 256 << 10;
     private static final int RUN_BYTES_MAX = 4 << 20;
 
-    /// So many runs fit into a loop's share of the cache, unless they would be too small or too large then.
+    /// So many runs fit into their share of the cache, unless they would be too small or too large then.
     private static final int RUNS_IN_CACHE = 8;
 
     final int nodeId;
@@ -48,7 +48,8 @@ public final class BrokerTier {
     final TierRate copyRate;
     final TierRate fetchRate;
     final int runBytes;
-    final long loopCacheBytes;
+    final RunRoom runRoom;
+    final CatalogPost catalogPost;
 
     /// Reads and searches that wait for a thread or have one.
     final AtomicInteger reads = new AtomicInteger();
@@ -79,11 +80,12 @@ public final class BrokerTier {
         long cacheBytes = Math.min(
                 settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES), world.memory().remoteStorageBytes());
         this.keyTableBytes = world.memory().compactionBytes() / 2;
-        this.loopCacheBytes = cacheBytes / 2 / world.loops().count();
-        int blockBytes = Math.clamp(loopCacheBytes / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
+        this.catalogPost = new CatalogPost(world.loops().count());
+        int blockBytes = Math.clamp(cacheBytes / 2 / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
         // A chunk that is compressed or encrypted can only be read whole.
         boolean isPlain = !form.compresses() && form.keyId() == null;
         this.runBytes = isPlain ? blockBytes : Math.max(blockBytes, form.chunkBytes());
+        this.runRoom = new RunRoom(cacheBytes / 2, runBytes, world.loops().count());
         this.objects = new SegmentObjects(store, form, cacheBytes / 2);
         this.reader = new TierReader(objects, blockBytes);
         this.copiers = threads(world, "copy", TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE);

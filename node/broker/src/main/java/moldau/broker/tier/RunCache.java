@@ -15,8 +15,8 @@ import moldau.log.tier.TierMap;
 /// The runs that the readers of one loop got from the tier lately, and those on their way. Readers take from here
 /// only; what is missing is fetched on the tier's threads, and one run ahead of a reader who goes on.
 ///
-/// Runs on their way count against the room, and one that nobody has read to its end makes way only after a while: so
-/// however many readers there are, memory is bounded and some of them advance.
+/// All loops share one [RunRoom]. Runs on their way count against it, and one that nobody has read to its end makes
+/// way only after a while: so however many readers there are, memory is bounded and some of them advance.
 final class RunCache {
     private static final long UNREAD_KEPT_MS = 2_000;
 
@@ -29,12 +29,13 @@ final class RunCache {
 
     private final ShardTier all;
     private final BrokerTier tier;
+    private final RunRoom room;
+    private final int loop;
     private final Map<TieredPartition, Runs> partitions = new HashMap<>();
 
     /// The oldest first.
     private final Set<Held> held = new LinkedHashSet<>();
     private final Set<TieredPartition> waiting = new LinkedHashSet<>();
-    private long bytes;
 
     private static final class Runs {
         final TreeMap<Long, Held> byOffset = new TreeMap<>();
@@ -62,6 +63,8 @@ final class RunCache {
     RunCache(ShardTier all) {
         this.all = all;
         this.tier = all.tier;
+        this.room = tier.runRoom;
+        this.loop = all.shard.loop().index();
     }
 
     private long nowMs() {
@@ -77,7 +80,7 @@ final class RunCache {
             found = null;
         }
         if (found == null) {
-            if (!load(of, runs, offset, tier.loopCacheBytes)) wakeLater(of);
+            if (!load(of, runs, offset, false)) wakeLater(of);
             return null;
         }
         long upTo = committedOnly ? found.decidedEnd : of.partition.visibleEnd(false);
@@ -85,7 +88,7 @@ final class RunCache {
         found.isRead |= part != null && part.to() == found.run.to();
         long next = found.run.to();
         if (of.partition.isRemote(next) && at(runs, next) == null && of.map().at(next) != null) {
-            load(of, runs, next, tier.loopCacheBytes / 2);
+            load(of, runs, next, true);
         }
         return part;
     }
@@ -95,27 +98,30 @@ final class RunCache {
         return floor == null || floor.getValue().run.to() <= offset ? null : floor.getValue();
     }
 
-    /// @param room the cache may be so full with it
+    /// @param isAhead whether no reader waits for it yet
     /// @return whether it is on its way
-    private boolean load(TieredPartition of, Runs runs, long offset, long room) {
+    private boolean load(TieredPartition of, Runs runs, long offset, boolean isAhead) {
         if (runs.loading.contains(offset)) return true;
-        if (nowMs() < runs.pausedUntilMs || tier.fetchRate.isExceeded() || !makeRoom(room)) return false;
+        if (nowMs() < runs.pausedUntilMs || tier.fetchRate.isExceeded()) return false;
         TierMap map = of.map();
         Log log = of.partition.log();
         long decidedEnd = log.lastStableOffset();
         List<AbortedTransaction> aborts = log.abortedTransactions(offset, map.at(offset).to());
         if (!tier.admitsRead()) return false;
+        if (!takeRoom(isAhead)) {
+            tier.reads.decrementAndGet();
+            return false;
+        }
         runs.loading.add(offset);
-        bytes += tier.runBytes;
         all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
         List<Runnable> downloads = tier.reader.readAhead(map, offset, BLOCKS_AHEAD, nowMs());
         var run = new RemoteRun[1];
         tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, aborts), all.shard.loop(), failure -> {
             tier.reads.decrementAndGet();
             runs.loading.remove(offset);
-            bytes -= tier.runBytes;
             if (failure != null) failed(of, runs, failure);
             else arrived(of, new Held(runs, run[0], decidedEnd, nowMs()));
+            room.add(loop, -tier.runBytes);
             of.partition.news();
         });
         // A download that fails is repeated, and reported, by the read that needs it.
@@ -137,7 +143,7 @@ final class RunCache {
         if (before != null) drop(before);
         one.of.byOffset.put(one.run.from(), one);
         held.add(one);
-        bytes += size(one);
+        room.add(loop, size(one));
     }
 
     /// A run keeps the whole of the buffer that it was read into.
@@ -145,18 +151,25 @@ final class RunCache {
         return one.run.batches().array().length;
     }
 
-    private boolean makeRoom(long room) {
-        for (Held each : bytes + tier.runBytes > room ? List.copyOf(held) : List.<Held>of()) {
-            boolean mayGo = each.isRead || nowMs() - each.loadedMs > UNREAD_KEPT_MS;
-            if (mayGo && bytes + tier.runBytes > room) drop(each);
+    private boolean takeRoom(boolean isAhead) {
+        while (!room.take(loop, isAhead, nowMs())) {
+            Held one = spare();
+            if (one == null) return false;
+            drop(one);
         }
-        return bytes == 0 || bytes + tier.runBytes <= room;
+        return true;
+    }
+
+    /// @return the oldest run that may make way; null if there is none
+    private Held spare() {
+        for (Held each : held) if (each.isRead || nowMs() - each.loadedMs > UNREAD_KEPT_MS) return each;
+        return null;
     }
 
     private void drop(Held one) {
         held.remove(one);
         one.of.byOffset.remove(one.run.from());
-        bytes -= size(one);
+        room.add(loop, -size(one));
     }
 
     /// Its log may be of another history now.
@@ -172,6 +185,7 @@ final class RunCache {
 
     void tick() {
         while (!held.isEmpty() && nowMs() - held.iterator().next().loadedMs > KEPT_MS) drop(held.iterator().next());
+        while (room.isMissedByOthers(loop, nowMs()) && spare() instanceof Held one) drop(one);
         List<TieredPartition> woken = List.copyOf(waiting);
         waiting.clear();
         for (TieredPartition each : woken) each.partition.news();

@@ -42,6 +42,9 @@ public final class ShardTier implements Component {
 
     private final Configs configs;
     private final DeletedTopics deleted;
+
+    /// Null on all loops but the first.
+    private final CatalogReader reader;
     private final Map<Partition, TieredPartition> partitions = new LinkedHashMap<>();
     private boolean isStopped;
 
@@ -53,9 +56,10 @@ public final class ShardTier implements Component {
         this.tier = tier;
         this.assigned = assigned;
         this.configs = configs;
-        this.topic = new CatalogTopic(shard, tier,
-                new CatalogTopic.Ways(brokers.apply("tier-reader"), brokers.apply("tier-writer"), controller),
-                of -> shards.of(of.topicId(), of.partition()) == shard);
+        Brokers writing = brokers.apply("tier-writer");
+        this.topic = new CatalogTopic(shard, tier, writing);
+        this.reader = shard.loop().index() > 0 ? null : new CatalogReader(
+                shard, shards, tier, new CatalogReader.Ways(brokers.apply("tier-reader"), writing, controller));
         this.steps = new TierSteps(shard, tier, topic, meters);
         this.deleted = new DeletedTopics(this, controller);
         this.runs = new RunCache(this);
@@ -90,6 +94,7 @@ public final class ShardTier implements Component {
         deleted.tick();
         runs.tick();
         topic.tick();
+        if (reader != null) reader.tick();
     }
 
     private void changed(Partition partition) {

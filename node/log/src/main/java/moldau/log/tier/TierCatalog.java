@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import moldau.log.tier.RemoteSegment.State;
 import moldau.wire.Uuid;
 import moldau.wire.record.RemoteLogSegmentMetadataRecord;
@@ -17,7 +16,6 @@ import moldau.wire.record.RemoteRecord;
 /// What the records of one partition of `__remote_log_metadata` add up to. States only advance, so a record that is
 /// written twice, or late, changes nothing.
 public final class TierCatalog {
-    private final Predicate<TieredId> concerns;
     private final Map<TieredId, Shelf> shelves = new LinkedHashMap<>();
     private long changes;
 
@@ -26,9 +24,19 @@ public final class TierCatalog {
         long version;
     }
 
-    /// @param concerns the partitions that are remembered
-    public TierCatalog(Predicate<TieredId> concerns) {
-        this.concerns = concerns;
+    /// @return the partition whose segments the record changes; null if it changes none
+    public static TieredId subject(RemoteRecord record) {
+        return switch (record) {
+            case RemoteLogSegmentMetadataRecord added -> {
+                var partition = added.remoteLogSegmentId().topicIdPartition();
+                yield new TieredId(partition.name(), partition.id(), partition.partition());
+            }
+            case RemoteLogSegmentMetadataUpdateRecord update -> {
+                var partition = update.remoteLogSegmentId().topicIdPartition();
+                yield new TieredId(partition.name(), partition.id(), partition.partition());
+            }
+            case RemotePartitionDeleteMetadataRecord _, RemoteLogSegmentMetadataSnapshotRecord _ -> null;
+        };
     }
 
     public void apply(RemoteRecord record) {
@@ -41,14 +49,13 @@ public final class TierCatalog {
     }
 
     private void add(RemoteSegment segment) {
-        if (segment.start() < 0 || segment.end() <= segment.start() || !concerns.test(segment.of())) return;
+        if (segment.start() < 0 || segment.end() <= segment.start()) return;
         Shelf shelf = shelves.computeIfAbsent(segment.of(), _ -> new Shelf());
         if (shelf.segments.putIfAbsent(segment.id(), segment) == null) shelf.version = ++changes;
     }
 
     private void update(RemoteLogSegmentMetadataUpdateRecord update) {
-        var partition = update.remoteLogSegmentId().topicIdPartition();
-        var of = new TieredId(partition.name(), partition.id(), partition.partition());
+        TieredId of = subject(update);
         RemoteSegment known = segment(of, update.remoteLogSegmentId().id());
         int code = update.remoteLogSegmentState();
         if (known == null || code <= known.state().ordinal() || code > State.DELETED.ordinal()) return;

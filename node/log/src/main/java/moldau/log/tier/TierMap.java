@@ -3,11 +3,13 @@ package moldau.log.tier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.wire.Uuid;
 
 /// Which remote segment serves which offsets of one replica. Immutable.
 ///
@@ -56,21 +58,48 @@ public final class TierMap {
         return copied;
     }
 
-    /// The map of the same history after the catalog has changed. Nearly always segments were only copied behind all
-    /// others, and then nothing that is known is worked out again.
+    /// The map of the same history after the catalog has changed. Nearly always segments were copied after all others,
+    /// or the oldest have expired, or superseded ones were deleted. None of that uncovers anything, so what is known is
+    /// not worked out again.
     public TierMap updated(Collection<RemoteSegment> segments, NavigableMap<Long, Integer> history) {
         List<RemoteSegment> now = copied(segments);
-        if (now.size() < copied.size() || !now.subList(0, copied.size()).equals(copied)) {
-            return new TierMap(now, history);
+        var gone = new HashSet<Uuid>();
+        int kept = 0;
+        for (RemoteSegment each : copied) {
+            if (kept < now.size() && now.get(kept).equals(each)) kept++;
+            else if (kept > 0 && serves(each, 0)) return new TierMap(now, history);
+            else gone.add(each.id());
         }
-        if (now.size() == copied.size()) return this;
-        var longer = new ArrayList<>(pieces);
-        for (RemoteSegment each : now.subList(copied.size(), now.size())) {
-            if (!longer.isEmpty() && each.start() < longer.getLast().to) return new TierMap(now, history);
+        if (kept == 0) return new TierMap(now, history);
+        if (gone.isEmpty() && kept == now.size()) return this;
+        var laid = new ArrayList<>(pieces);
+        if (!gone.isEmpty()) laid.removeIf(each -> gone.contains(each.segment.id()));
+        var covered = new ArrayList<>(superseded);
+        for (RemoteSegment each : now.subList(kept, now.size())) {
             long end = agreedEnd(each, history);
-            if (end > each.start()) longer.add(new Piece(each.start(), end, each));
+            if (end > each.start()) layOver(laid, new Piece(each.start(), end, each), covered);
         }
-        return new TierMap(now, Collections.unmodifiableList(longer), superseded);
+        var map = new TierMap(now, Collections.unmodifiableList(laid), List.of());
+        var needless = new HashSet<Uuid>();
+        for (RemoteSegment each : covered) {
+            if (!map.serves(each, 0) && agreedEnd(each, history) == each.end()) needless.add(each.id());
+        }
+        return needless.isEmpty() ? map
+                : new TierMap(now, map.pieces, now.stream().filter(each -> needless.contains(each.id())).toList());
+    }
+
+    /// @param covered takes the segments that lose offsets to `piece`
+    private static void layOver(List<Piece> laid, Piece piece, List<RemoteSegment> covered) {
+        int first = firstEndingAfter(laid, piece.from);
+        int end = first;
+        var around = new TreeMap<Long, Piece>();
+        for (; end < laid.size() && laid.get(end).from < piece.to; end++) {
+            around.put(laid.get(end).from, laid.get(end));
+            covered.add(laid.get(end).segment);
+        }
+        lay(around, piece);
+        laid.subList(first, end).clear();
+        laid.addAll(first, around.values());
     }
 
     private static long agreedEnd(RemoteSegment segment, NavigableMap<Long, Integer> history) {
@@ -112,6 +141,10 @@ public final class TierMap {
 
     /// Those that have offsets from `offset` on, in order.
     public List<Piece> from(long offset) {
+        return pieces.subList(firstEndingAfter(pieces, offset), pieces.size());
+    }
+
+    private static int firstEndingAfter(List<Piece> pieces, long offset) {
         int low = 0;
         int high = pieces.size();
         while (low < high) {
@@ -119,7 +152,7 @@ public final class TierMap {
             if (pieces.get(middle).to <= offset) low = middle + 1;
             else high = middle;
         }
-        return pieces.subList(low, pieces.size());
+        return low;
     }
 
     /// Whether any offset from `offset` on is read from `segment`.

@@ -24,7 +24,7 @@ import moldau.log.tier.RemoteSegment.State;
 final class TierMapTest {
     private static final TieredId ID = new TieredId("orders", new Uuid(1, 2), 0);
 
-    private final TierCatalog catalog = new TierCatalog(_ -> true);
+    private final TierCatalog catalog = new TierCatalog();
     private long ids;
 
     private static NavigableMap<Long, Integer> history(long... startsAndEpochs) {
@@ -52,16 +52,21 @@ final class TierMapTest {
         var chance = new java.util.Random(1);
         NavigableMap<Long, Integer> ours = history(0, 0, 700, 2);
         TierMap updated = map(ours);
-        for (int step = 0; step < 300; step++) {
+        for (int step = 0; step < 600; step++) {
             long start = chance.nextInt(5) > 0 ? updated.end() : chance.nextLong(updated.end() + 20);
             long end = start + 1 + chance.nextInt(15);
-            switch (chance.nextInt(8)) {
+            switch (chance.nextInt(10)) {
                 case 0 -> begun(start, end, ours);
                 case 1 -> copied(start, end, history(0, 0, 300, 1));
                 case 2 -> catalog.segments(ID).stream().findFirst()
                         .ifPresent(oldest -> catalog.apply(oldest.becomes(State.DELETED, 1, 0)));
+                case 3 -> catalog.segments(ID).stream().skip(chance.nextInt(20)).findFirst()
+                        .ifPresent(any -> catalog.apply(any.becomes(State.DELETED, 1, 0)));
+                case 4 -> updated.superseded().stream().findFirst()
+                        .ifPresent(needless -> catalog.apply(needless.becomes(State.DELETED, 1, 0)));
                 default -> copied(start, end, ours);
             }
+            if (chance.nextInt(3) == 0) continue;
             updated = updated.updated(catalog.segments(ID), ours);
             assertEquals(map(ours).from(0), updated.from(0));
             assertEquals(map(ours).superseded(), updated.superseded());
