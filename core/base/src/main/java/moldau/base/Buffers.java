@@ -29,10 +29,12 @@ public final class Buffers {
     private volatile Lease returned;
 
     private static final VarHandle RETURNED;
+    private static final VarHandle SHARERS;
 
     static {
         try {
             RETURNED = MethodHandles.lookup().findVarHandle(Buffers.class, "returned", Lease.class);
+            SHARERS = MethodHandles.lookup().findVarHandle(Lease.class, "sharers", int.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -127,13 +129,15 @@ public final class Buffers {
         return (4 + (step & 3)) << ((step >>> 2) + 10);
     }
 
-    /// A buffer on loan. Release exactly once; the bytes are somebody else's afterwards.
+    /// A buffer on loan. Each holder releases it exactly once; the bytes are somebody else's after the last.
     public static final class Lease {
         private final Buffers home;
         private final int step;
         private final ByteBuffer bytes;
         private boolean out;
         private Lease next;
+        /// The number of holders, less one.
+        private volatile int sharers;
 
         private Lease(Buffers home, int step, ByteBuffer bytes) {
             this.home = home;
@@ -146,9 +150,20 @@ public final class Buffers {
             return bytes;
         }
 
+        /// Adds a holder, who may be on another thread and must use only a slice of its own. Called by a holder.
+        public Lease share() {
+            assert out : "shared after release";
+            SHARERS.getAndAdd(this, 1);
+            return this;
+        }
+
         /// Callable from any thread.
         public void release() {
             assert out : "released twice";
+            if (sharers > 0) {
+                if ((int) SHARERS.getAndAdd(this, -1) > 0) return;
+                sharers = 0;
+            }
             out = false;
             home.budget.give(bytes.capacity());
             if (home.owner.isCurrent()) {

@@ -34,6 +34,11 @@ public interface Loop {
         return buffers();
     }
 
+    /// The total time for which this loop has been working and not waiting. Called on this loop only.
+    default long busyNanos() {
+        return 0;
+    }
+
     /// Stable number of this loop in its node, from 0.
     int index();
 

@@ -122,6 +122,19 @@ public interface Network {
 
         void pauseReading(boolean paused);
 
+        /// Whether [#moveTo] may be called now: the connection is open, and nothing of it is under way on its loop.
+        default boolean canMove() {
+            return false;
+        }
+
+        /// Hands the connection to another loop of the same node. The caller must not touch the connection afterwards,
+        /// nor anything that its events use.
+        ///
+        /// @param arrived runs on `target`, before any further event. Reading is paused then.
+        default void moveTo(Loop target, Task arrived) {
+            throw new IllegalStateException("the connection cannot move");
+        }
+
         /// Closes at once; `onClosed` follows before the turn ends, never from within this call.
         /// Unsent bytes are dropped. Closing twice does nothing.
         void close();

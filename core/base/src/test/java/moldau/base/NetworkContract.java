@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.Network.Connection;
 import moldau.base.Network.Connection.Reason;
 import moldau.base.fault.NetworkFault;
@@ -138,6 +139,34 @@ public abstract class NetworkContract {
 
         assertTrue(client.sent >= 1);
         assertEquals(0, client.connection.unsentBytes());
+    }
+
+    @Test
+    void aConnectionThatMovesToAnotherLoopAndBackLosesNothing() {
+        Peer client = opened();
+        Peer server = server();
+        var expected = new StringBuilder();
+        for (Loop target : List.of(stage.world().loops().data(1), loop)) {
+            var hasMoved = new AtomicBoolean();
+            var hasArrived = new AtomicBoolean();
+            Loop from = server.connection.loop();
+            while (!hasMoved.get()) {
+                stage.on(from, () -> {
+                    hasMoved.set(server.connection.canMove());
+                    if (hasMoved.get()) server.connection.moveTo(target, () -> hasArrived.set(target.isCurrent()));
+                });
+            }
+            send(client, "to " + target);
+            expected.append("to ").append(target);
+            stage.until(hasArrived::get);
+            assertSame(target, server.connection.loop());
+
+            stage.on(target, () -> server.connection.pauseReading(false));
+            send(server, "to " + target);
+            stage.until(() -> server.text().contentEquals(expected) && client.text().contentEquals(expected));
+        }
+        stage.on(loop, client.connection::close);
+        stage.until(() -> server.closed != null);
     }
 
     /// Lets newcomers wait, sends them away, or loses them.
@@ -269,7 +298,8 @@ public abstract class NetworkContract {
         stage.until(() -> server.bytes.size() >= 4);
         assertEquals("mine", new String(server.bytes(), StandardCharsets.US_ASCII));
         stage.until(() -> client.connection.unsentBytes() == 0);
-        assertEquals(0, loop.buffers().budget().used());
+        // The loop may still be in the read that delivered the bytes, and hold buffers for that.
+        stage.on(loop, () -> assertEquals(0, loop.buffers().budget().used()));
     }
 
     @Test

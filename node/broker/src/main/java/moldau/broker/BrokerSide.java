@@ -147,13 +147,17 @@ final class BrokerSide {
         }
         this.admission = admission();
         this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
-        for (BrokerLoop each : loops) {
-            each.answer(BrokerApis.table(new BrokerApis.Parts(
-                    node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
-                    needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
-                    world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches)),
-                    admission, needs.quotas());
+        List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
+                node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
+                needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
+                world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches))
+                .toList();
+        var shared = BrokerApis.Shared.of(parts.getFirst());
+        for (int i = 0; i < shards.length; i++) {
+            loops.get(i).answer(BrokerApis.table(parts.get(i), shared), admission, needs.quotas());
         }
+        List<ClientConnections> connections = loops.stream().map(BrokerLoop::connections).toList();
+        connections.forEach(each -> each.neighbours(connections));
     }
 
     SchemaIds schemaIds() {

@@ -12,6 +12,7 @@ import moldau.base.Disk;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.Task;
 
 /// A TCP connection on its loop.
 ///
@@ -22,9 +23,9 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     private static final int READ_BYTES_PER_TURN = 256 * 1024;
     private static final int SEND_BYTES_PER_TURN = 4 * 1024 * 1024;
 
-    private final OsLoop loop;
     private final Outgoing outgoing = new Outgoing();
     private final Network.Connection.Events events;
+    private OsLoop loop;
     private SocketChannel channel;
     private SelectionKey key;
     private Endpoint peer;
@@ -200,6 +201,28 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         if (this.paused == paused) return;
         this.paused = paused;
         if (state == State.OPEN) updateInterest((key.interestOps() & SelectionKey.OP_WRITE) != 0);
+    }
+
+    @Override
+    public boolean canMove() {
+        return state == State.OPEN && !closing && !willSend && outgoing.isEmpty();
+    }
+
+    @Override
+    public void moveTo(Loop target, Task arrived) {
+        assert loop.isCurrent() && canMove() : this;
+        paused = true;
+        key.attach(null);
+        key.cancel();
+        loop = (OsLoop) target;
+        loop.receive(channel, () -> {
+            try {
+                key = channel.register(loop.selector(), 0, this);
+            } catch (IOException closedMeanwhile) {
+                close(Reason.RESET);
+            }
+            arrived.run();
+        });
     }
 
     @Override

@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +26,8 @@ import moldau.base.Task;
 /// ```
 ///
 /// What a turn has queued on its connections leaves at its end, together. A post wakes the thread
-/// only on the false-to-true edge of `awake`, so a burst of posts costs one system call.
+/// only on the false-to-true edge of `awake`, so a burst of posts costs one system call. A data loop
+/// wakes the others of its node only at the end of its turn, when they have all that the turn brought.
 final class OsLoop implements Loop {
     /// All connections read into this one buffer, and gather small writes in it.
     static final int SHARED_BYTES = 64 * 1024;
@@ -33,6 +37,8 @@ final class OsLoop implements Loop {
 
     private final String name;
     private final int index;
+    /// The data loops of the node; empty if this loop is not one of them.
+    private final OsLoop[] siblings;
     private final Clock clock;
     private final Bugs bugs;
     private final Selector selector;
@@ -50,6 +56,13 @@ final class OsLoop implements Loop {
     private ArrayList<Task> turnEndRunning = new ArrayList<>();
     private ArrayList<OsConnection> unsent = new ArrayList<>();
     private ArrayList<OsConnection> sending = new ArrayList<>();
+    /// The siblings to wake at the end of this turn, one bit for each.
+    private long toWake;
+    /// Connections on their way from another loop, which no selector would close if the node stopped now.
+    private final Set<SocketChannel> arriving = ConcurrentHashMap.newKeySet();
+    private boolean isWaiting;
+    private long wokeNanos = System.nanoTime();
+    private long busyNanos;
     private volatile boolean stopping;
 
     /// What a selected key stands for.
@@ -70,10 +83,11 @@ final class OsLoop implements Loop {
         }
     }
 
-    OsLoop(String name, int index, OsWorld.Options options, Clock clock, Buffers.Budget budget,
+    OsLoop(String name, int index, OsLoop[] siblings, OsWorld.Options options, Clock clock, Buffers.Budget budget,
             Buffers.Budget replication) {
         this.name = name;
         this.index = index;
+        this.siblings = siblings;
         this.clock = clock;
         this.bugs = options.bugs();
         this.mailbox = new Mailbox(options.mailboxTasksMax());
@@ -117,7 +131,32 @@ final class OsLoop implements Loop {
     }
 
     private void wake() {
+        if (awake.get()) return;
+        OsLoop poster = running();
+        if (poster != null && poster.siblings == siblings && siblings.length > 1) poster.toWake |= 1L << index;
+        else wakeNow();
+    }
+
+    private void wakeNow() {
         if (!awake.get() && awake.compareAndSet(false, true)) selector.wakeup();
+    }
+
+    private void wakeSiblings() {
+        for (; toWake != 0; toWake &= toWake - 1) siblings[Long.numberOfTrailingZeros(toWake)].wakeNow();
+    }
+
+    /// Takes over a connection from another loop, and runs `arrive` here.
+    void receive(SocketChannel channel, Task arrive) {
+        arriving.add(channel);
+        insist(() -> {
+            arriving.remove(channel);
+            arrive.run();
+        });
+    }
+
+    /// Closes the connections that never arrived. Called when all loops have ended.
+    void closeArriving() {
+        arriving.forEach(OsConnection::shut);
     }
 
     /// As [#post], waiting while the mailbox is full. Off the loops only.
@@ -154,6 +193,11 @@ final class OsLoop implements Loop {
     @Override
     public Buffers replicationBuffers() {
         return replicationBuffers;
+    }
+
+    @Override
+    public long busyNanos() {
+        return busyNanos + System.nanoTime() - wokeNanos;
     }
 
     @Override
@@ -202,6 +246,7 @@ final class OsLoop implements Loop {
     private void end() {
         try {
             closeAll();
+            wakeSiblings();
         } catch (Throwable e) {
             bug(e);
         } finally {
@@ -217,16 +262,24 @@ final class OsLoop implements Loop {
         }
         if (waitMs == 0) {
             selector.selectNow(dispatch);
-        } else if (waitMs < 0) {
-            selector.select(dispatch);
         } else {
-            selector.select(dispatch, waitMs);
+            busyNanos = busyNanos();
+            isWaiting = true;
+            selector.select(dispatch, Math.max(0, waitMs));
+            woke();
         }
         awake.lazySet(true);
         runMail();
         if (!timers.isEmpty()) runTimers();
         if (!turnEnd.isEmpty()) runTurnEnd();
+        wakeSiblings();
         if (!unsent.isEmpty()) sendAll();
+        wakeSiblings();
+    }
+
+    private void woke() {
+        if (isWaiting) wokeNanos = System.nanoTime();
+        isWaiting = false;
     }
 
     /// How long the selector may wait: 0 not at all, negative until something happens.
@@ -240,6 +293,7 @@ final class OsLoop implements Loop {
     private void dispatch(SelectionKey key) {
         // Set on the way in, so that posts made while channels are handled need no wake-up.
         awake.lazySet(true);
+        woke();
         Ready ready = (Ready) key.attachment();
         try {
             if (key.isValid()) ready.ready(key.readyOps());

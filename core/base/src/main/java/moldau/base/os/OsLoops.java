@@ -21,7 +21,7 @@ final class OsLoops implements Loops {
         this.replication = new Buffers.Budget(options.memory().replicationBytes());
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
-            data[i] = new OsLoop(options.name() + "-loop-" + i, i, options, clock, budget, replication);
+            data[i] = new OsLoop(options.name() + "-loop-" + i, i, data, options, clock, budget, replication);
         }
         for (OsLoop loop : data) loop.start();
     }
@@ -39,7 +39,8 @@ final class OsLoops implements Loops {
     @Override
     public synchronized Loop controller() {
         if (controller == null) {
-            controller = new OsLoop(options.name() + "-controller", data.length, options, clock, budget, replication);
+            controller = new OsLoop(options.name() + "-controller", data.length, new OsLoop[0], options, clock, budget,
+                    replication);
             controller.start();
         }
         return controller;
@@ -57,5 +58,6 @@ final class OsLoops implements Loops {
         if (controller != null) controller.stop();
         for (OsLoop loop : data) loop.awaitStop();
         if (controller != null) controller.awaitStop();
+        for (OsLoop loop : data) loop.closeArriving();
     }
 }

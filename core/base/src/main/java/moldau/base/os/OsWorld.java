@@ -44,7 +44,7 @@ public class OsWorld implements World, AutoCloseable {
     public record Options(String name, int loops, int workers, int mailboxTasksMax,
             MemoryBudget memory, Bugs bugs, boolean isDaemon) {
         public Options {
-            assert loops > 0 : loops;
+            assert loops > 0 && loops <= Loops.COUNT_MAX : loops;
             assert workers > 0 : workers;
             assert mailboxTasksMax > 0 : mailboxTasksMax;
         }
@@ -59,10 +59,10 @@ public class OsWorld implements World, AutoCloseable {
             return ofMachine(bugs, true);
         }
 
-        /// For this machine: a loop for two cores, at most 8.
+        /// For this machine: a loop for two cores.
         private static Options ofMachine(Bugs bugs, boolean isDaemon) {
             int cores = Runtime.getRuntime().availableProcessors();
-            int loops = Math.max(1, Math.min(cores / 2, 8));
+            int loops = Math.max(1, Math.min(cores / 2, Loops.COUNT_MAX));
             return new Options("moldau", loops, 8, 16 * 1024, MemoryBudget.DEFAULT, bugs, isDaemon);
         }
 

@@ -2,12 +2,15 @@ package moldau.base.sim;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 
 /// One end of a pretended connection.
@@ -18,12 +21,14 @@ final class SimConnection implements Network.Connection {
     private static final int READ_BYTES_PER_TURN = 256 * 1024;
 
     private final SimWorld world;
-    private final SimLoop loop;
     private final Endpoint local;
     private final Endpoint peer;
     private final Chance chance;
     private final SimOutgoing outgoing = new SimOutgoing();
     private final ArrayDeque<ByteBuffer> arrived = new ArrayDeque<>();
+    private SimLoop loop;
+    /// What has happened while the connection is between two loops; null while it is on one.
+    private List<Task> meanwhile;
     private Network.Connection.Events events;
     private SimConnection other;
     /// Null on the connecting end.
@@ -95,7 +100,35 @@ final class SimConnection implements Network.Connection {
     }
 
     void fail(Reason reason) {
-        loop.happen(world.universe().nowNanos(), () -> close(reason));
+        soon(() -> close(reason));
+    }
+
+    /// Runs `task` as a turn of the loop that has the connection by then.
+    private void soon(Task task) {
+        SimLoop planned = loop;
+        planned.happen(world.universe().nowNanos(), () -> {
+            if (meanwhile != null) meanwhile.add(task);
+            else if (loop != planned) soon(task);
+            else task.run();
+        });
+    }
+
+    @Override
+    public boolean canMove() {
+        return state == State.OPEN && !closing && !willSend && outgoing.isEmpty();
+    }
+
+    @Override
+    public void moveTo(Loop target, Task arrival) {
+        assert loop.isCurrent() && canMove() : this;
+        paused = true;
+        loop = (SimLoop) target;
+        meanwhile = new ArrayList<>();
+        loop.insist(() -> {
+            meanwhile.forEach(this::soon);
+            meanwhile = null;
+            arrival.run();
+        });
     }
 
     boolean isClosed() {
@@ -142,7 +175,7 @@ final class SimConnection implements Network.Connection {
         if (willRead || paused || closing || state != State.OPEN) return;
         if (arrived.isEmpty() && !ended) return;
         willRead = true;
-        loop.happen(world.universe().nowNanos(), this::read);
+        soon(this::read);
     }
 
     private void read() {
@@ -225,7 +258,7 @@ final class SimConnection implements Network.Connection {
     void roomAgain() {
         if (!waitsForRoom || state != State.OPEN) return;
         waitsForRoom = false;
-        loop.happen(world.universe().nowNanos(), this::sendLater);
+        soon(this::sendLater);
     }
 
     void sendNow() {

@@ -25,6 +25,7 @@ final class SimLoop implements Loop {
     private final Buffers buffers;
     private final ArrayDeque<Task> mailbox = new ArrayDeque<>();
     private ByteBuffer shared;
+    private long busyNanos;
     private ArrayList<Task> turnEnd = new ArrayList<>();
     private final ArrayList<SimConnection> unsent = new ArrayList<>();
 
@@ -152,6 +153,16 @@ final class SimLoop implements Loop {
     @Override
     public Buffers buffers() {
         return buffers;
+    }
+
+    /// A turn has taken time, which it does only with [Costs].
+    void worked(long nanos) {
+        busyNanos += nanos;
+    }
+
+    @Override
+    public long busyNanos() {
+        return busyNanos;
     }
 
     @Override

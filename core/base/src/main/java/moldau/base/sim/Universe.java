@@ -185,6 +185,7 @@ public final class Universe {
             heap.add(each);
         }
         if (next.loop == null) return;
+        next.loop.worked(endNanos - nowNanos);
         add(endNanos, next.tie, null, null, () -> {
             Happening waited = costs.next(next.loop);
             if (waited != null && waited.world.isAlive()) runCharged(waited);

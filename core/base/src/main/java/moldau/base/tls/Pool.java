@@ -6,12 +6,17 @@ import moldau.base.Buffers;
 /// One buffer that is there only while it holds something, so that a silent connection costs none.
 /// Bytes are between 0 and the position.
 final class Pool {
-    private final Buffers buffers;
+    private Buffers buffers;
     private Buffers.Lease lease;
     private ByteBuffer bytes;
 
     Pool(Buffers buffers) {
         this.buffers = buffers;
+    }
+
+    /// The connection has moved to the loop that these buffers belong to.
+    void takeFrom(Buffers others) {
+        buffers = others;
     }
 
     /// The buffer. If there is none, it is made with that size, or for one record while memory is short.

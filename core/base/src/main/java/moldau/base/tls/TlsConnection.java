@@ -14,6 +14,7 @@ import moldau.base.Disk;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
+import moldau.base.Task;
 
 /// One encrypted connection on its loop, between the one below, which carries sealed records, and
 /// whoever uses it.
@@ -59,6 +60,7 @@ final class TlsConnection implements Connection, Connection.Events {
     private boolean closing;
     private boolean over;
     private boolean willSeal;
+    private boolean willGoOn;
     private boolean owesSent;
     private boolean spokeTls;
     /// The other end has said its last word; what came before it may not have been taken yet.
@@ -374,12 +376,34 @@ final class TlsConnection implements Connection, Connection.Events {
     public void pauseReading(boolean paused) {
         if (this.paused == paused || over || closing) return;
         this.paused = paused;
-        if (paused) below.pauseReading(true);
-        else loop.atTurnEnd(this::goOn);
+        if (paused) {
+            below.pauseReading(true);
+        } else if (!willGoOn) {
+            willGoOn = true;
+            loop.atTurnEnd(this::goOn);
+        }
+    }
+
+    @Override
+    public boolean canMove() {
+        boolean isAtWork = working || advancing || willSeal || willGoOn || !unsealed.isEmpty();
+        return user != null && !over && !closing && !isAtWork && below.canMove();
+    }
+
+    @Override
+    public void moveTo(Loop target, Task arrived) {
+        assert canMove() : this;
+        paused = true;
+        loop = target;
+        sealed.takeFrom(target.buffers());
+        opened.takeFrom(target.buffers());
+        leaving = new Sealed(engine, below, network.record(target));
+        below.moveTo(target, arrived);
     }
 
     /// What waits here goes first: the end of the connection below must not overtake it.
     private void goOn() {
+        willGoOn = false;
         if (over || paused) return;
         if (peerEnded) {
             endOnceTaken();

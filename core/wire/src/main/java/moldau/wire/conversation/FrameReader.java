@@ -12,6 +12,9 @@ import moldau.base.fault.Malformed;
 /// [#FIRST_BYTES] and doubles, so a peer that announces 2 GB and falls silent costs 16 KiB (T1). A
 /// peer whose frames came whole before gets as much as the largest of them at once, up to
 /// [#TRUSTED_BYTES_MAX], and pays no copy for growing.
+///
+/// A sink can [#share] a frame to keep it beyond its call. While a sink does that with large frames, bytes are read
+/// into pooled buffers from the start.
 public final class FrameReader {
     /// Bytes of a frame's size, which does not count itself.
     public static final int SIZE_BYTES = Integer.BYTES;
@@ -23,8 +26,14 @@ public final class FrameReader {
     /// What is read at a time while memory is short. Small requests pass through it without a pooled buffer.
     static final int PEEK_BYTES = 512;
 
-    private final Buffers buffers;
+    /// A smaller frame is cheaper to copy than a pooled buffer is to hold for it.
+    static final int SHARED_FRAME_BYTES_MIN = 4 << 10;
+    /// The pooled buffer that takes the place of the loop's, and for how many reads after a frame was last shared.
+    private static final int POOLED_BYTES = 64 << 10;
+    static final int POOLED_READS = 64;
+
     private final Sink sink;
+    private Buffers buffers;
     private int frameBytesMax;
     private boolean closed;
     private boolean handing;
@@ -35,6 +44,10 @@ public final class FrameReader {
     private Buffers.Lease lease;
     /// Bytes that came and were not handed on, `[0, position)`; null when there are none.
     private ByteBuffer kept;
+    /// Whether others hold frames in `lease`, so that its bytes must stay where they are.
+    private boolean isShared;
+    private int handedBytes;
+    private int pooledReadsLeft;
 
     /// Takes one frame, from position to limit. The buffer is borrowed for the call.
     public interface Sink {
@@ -57,10 +70,33 @@ public final class FrameReader {
         frameBytesMax = bytes;
     }
 
+    /// The connection has moved to the loop that these buffers belong to.
+    public void takeFrom(Buffers others) {
+        buffers = others;
+    }
+
+    /// Keeps the bytes of the frame that the sink is being offered, until the caller releases the lease.
+    ///
+    /// @return null if the frame is not in a pooled buffer, so that the caller has to copy what it needs
+    public Buffers.Lease share() {
+        assert handing : "no frame is being offered";
+        if (handedBytes >= SHARED_FRAME_BYTES_MIN) pooledReadsLeft = POOLED_READS;
+        if (lease == null) return null;
+        isShared = true;
+        return lease.share();
+    }
+
     /// Where the next bytes should go: into the kept frame, or null for the shared buffer.
     public ByteBuffer readInto() {
-        // Whatever is read has to be kept, so little is read while there is no room to keep more.
-        if (kept == null && !closed && buffers.budget().isTight(FIRST_BYTES)) kept = ByteBuffer.allocate(PEEK_BYTES);
+        if (kept != null || closed) return kept;
+        if (buffers.budget().isTight(FIRST_BYTES)) {
+            // Whatever is read has to be kept, so little is read while there is no room to keep more.
+            kept = ByteBuffer.allocate(PEEK_BYTES);
+        } else if (pooledReadsLeft > 0) {
+            pooledReadsLeft--;
+            lease = buffers.acquirePart(POOLED_BYTES);
+            kept = lease == null ? null : lease.bytes();
+        }
         return kept;
     }
 
@@ -125,6 +161,7 @@ public final class FrameReader {
         if (lease != null) lease.release();
         lease = null;
         kept = null;
+        isShared = false;
     }
 
     private void handKept() {
@@ -133,6 +170,16 @@ public final class FrameReader {
         handAll(mine);
         if (closed || !mine.hasRemaining()) {
             drop();
+            return;
+        }
+        if (isShared) {
+            Buffers.Lease shared = lease.share();
+            drop();
+            try {
+                keep(mine);
+            } finally {
+                shared.release();
+            }
             return;
         }
         // Compacting from 0 copies all that came onto itself: for each read of a large frame again.
@@ -161,6 +208,7 @@ public final class FrameReader {
             int start = from.position();
             int limit = from.limit();
             int end = start + SIZE_BYTES + size;
+            handedBytes = size;
             boolean taken = sink.frame(from.limit(end).position(start + SIZE_BYTES));
             from.limit(limit).position(taken ? end : start);
             if (!taken) return;

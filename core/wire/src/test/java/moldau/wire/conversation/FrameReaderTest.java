@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import moldau.base.Buffers;
@@ -73,6 +74,46 @@ class FrameReaderTest {
         }
 
         assertEquals(List.of(size), sizes);
+    }
+
+    @Test
+    void sharedFramesStayAsTheyAreWhileReadingGoesOn() {
+        int size = FrameReader.SHARED_FRAME_BYTES_MIN + 1000;
+        var stream = ByteBuffer.allocate(100 * (FrameReader.SIZE_BYTES + size));
+        for (int i = 0; i < 100; i++) stream.putInt(size).put(filled(size, i));
+        var leases = new ArrayList<Buffers.Lease>();
+        var kept = new ArrayList<ByteBuffer>();
+        var reader = new FrameReader[1];
+        reader[0] = new FrameReader(buffers, FRAME_MAX, new FrameReader.Sink() {
+            @Override
+            public boolean frame(ByteBuffer frame) {
+                Buffers.Lease lease = reader[0].share();
+                if (lease != null) leases.add(lease);
+                return kept.add(lease != null ? frame.slice() : ByteBuffer.allocate(size).put(frame).flip());
+            }
+
+            @Override
+            public void borrowEnds() {}
+        });
+
+        for (stream.flip(); stream.hasRemaining(); assertTrue(reader[0].makeRoom())) {
+            ByteBuffer own = reader[0].readInto();
+            int bytes = Math.min(stream.remaining(), own == null ? 2 * size : own.remaining());
+            ByteBuffer next = stream.slice(stream.position(), bytes);
+            stream.position(stream.position() + bytes);
+            reader[0].bytes(own == null ? next : own.put(next));
+        }
+
+        assertEquals(99, leases.size(), "only the first frame is copied");
+        for (int i = 0; i < 100; i++) assertEquals(filled(size, i), kept.get(i));
+        leases.forEach(Buffers.Lease::release);
+        assertEquals(0, budget.used());
+    }
+
+    private static ByteBuffer filled(int size, int value) {
+        byte[] bytes = new byte[size];
+        Arrays.fill(bytes, (byte) value);
+        return ByteBuffer.wrap(bytes);
     }
 
     @Test

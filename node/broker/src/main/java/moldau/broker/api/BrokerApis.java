@@ -44,17 +44,26 @@ public final class BrokerApis {
         }
     }
 
-    public static Map<Api, Handler> table(Parts parts) {
+    /// The handlers that all loops of a node have in common, because batches and fetch sessions pass between loops.
+    public record Shared(Produce produce, Fetch fetch) {
+        public static Shared of(Parts parts) {
+            var produce = new Produce(
+                    parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
+                    parts.schemaIds(), parts.firstBatches());
+            return new Shared(produce, new Fetch(parts.shards(), parts.random(),
+                    parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
+                    new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
+                            ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas())));
+        }
+    }
+
+    /// Returns the table of one loop.
+    public static Map<Api, Handler> table(Parts parts, Shared shared) {
         var table = new EnumMap<Api, Handler>(Api.class);
         Shards shards = parts.shards();
         Function<Loop, ClusterImage> images = loop -> shards.on(loop).image();
-        table.put(Api.PRODUCE, new Produce(
-                shards, new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                parts.schemaIds(), parts.firstBatches()));
-        table.put(Api.FETCH, new Fetch(shards, parts.random(),
-                parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
-                new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                        ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas()))::handle);
+        table.put(Api.PRODUCE, shared.produce());
+        table.put(Api.FETCH, shared.fetch()::handle);
         table.put(Api.LIST_OFFSETS, new ListOffsets(shards));
         table.put(Api.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpoch(shards));
         table.put(Api.DESCRIBE_PRODUCERS, new DescribeProducers(shards));

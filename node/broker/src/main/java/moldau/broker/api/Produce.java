@@ -1,6 +1,5 @@
 package moldau.broker.api;
 
-import moldau.base.Buffers;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -8,11 +7,10 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
-import moldau.wire.Uuid;
 import moldau.wire.message.ProduceRequest;
 
 /// Appends record batches (behaviours 32-60). Each partition's batch goes to the loop that owns the
-/// partition; what waits for what is in [Producing].
+/// partition; what waits for what is in [Producing]. One instance serves all loops.
 public final class Produce implements Handler {
     /// From this version on topics go by id (KIP-516).
     private static final int TOPIC_IDS = 13;
@@ -20,7 +18,7 @@ public final class Produce implements Handler {
     private static final String ADMIN_CLIENT = "__admin_client";
 
     private final Shards shards;
-    private final Appends[] appends;
+    private final Handover[] handovers;
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
 
@@ -31,9 +29,10 @@ public final class Produce implements Handler {
         this.shards = shards;
         this.answers = answers;
         this.firstBatches = firstBatches;
-        this.appends = new Appends[shards.count()];
-        for (int i = 0; i < appends.length; i++) {
-            appends[i] = new Appends(shards.at(i), participations[i], schemaIds);
+        this.handovers = new Handover[shards.count()];
+        for (int i = 0; i < handovers.length; i++) {
+            var appends = new Appends(shards.at(i), participations[i], schemaIds);
+            handovers[i] = new Handover(shards.at(i), appends, handovers);
         }
     }
 
@@ -43,6 +42,7 @@ public final class Produce implements Handler {
         Shard home = shards.on(request.loop());
         var producing = new Producing(request, body, responder, home, answers, firstBatches);
         boolean legalAcks = body.acks() == -1 || body.acks() == 0 || body.acks() == 1;
+        long owners = 0;
         for (ProduceRequest.Topic topic : body.topicData()) {
             TopicImage image = request.version() >= TOPIC_IDS
                     ? home.image().topic(topic.topicId())
@@ -51,9 +51,10 @@ public final class Produce implements Handler {
             for (ProduceRequest.Partition row : topic.partitionData()) {
                 Producing.Part part = producing.part(topic, row);
                 if (wrong != Errors.NONE) part.refuse(wrong, null);
-                else hand(part, image, row, request, home);
+                else owners |= 1L << hand(part, image, row, request).loop().index();
             }
         }
+        request.client().uses(owners);
         home.whenWritten(producing::allHanded);
     }
 
@@ -69,40 +70,12 @@ public final class Produce implements Handler {
         return Errors.NONE;
     }
 
-    private void hand(
-            Producing.Part part, TopicImage topic, ProduceRequest.Partition row, Request request,
-            Shard home) {
-        Uuid id = topic.id();
-        Shard owner = shards.of(id, row.index());
+    /// @return the owner of the partition
+    private Shard hand(Producing.Part part, TopicImage topic, ProduceRequest.Partition row, Request request) {
+        Shard owner = shards.of(topic.id(), row.index());
         part.of(topic);
-        if (row.records() == null) {
-            part.refuse(Errors.INVALID_RECORD, "no records");
-        } else if (owner == home) {
-            appends[home.loop().index()].append(part, topic, row.records());
-        } else {
-            elsewhere(owner, part, topic, row, request);
-        }
-    }
-
-    /// The frame stays here: what another loop appends is copied for it.
-    private void elsewhere(
-            Shard owner, Producing.Part part, TopicImage topic, ProduceRequest.Partition row,
-            Request request) {
-        Buffers.Lease copy = request.loop().buffers().acquire(Math.max(1, row.records().remaining()));
-        if (copy == null) {
-            part.refuse(Errors.REQUEST_TIMED_OUT, "no memory left for the batch");
-            return;
-        }
-        copy.bytes().put(row.records()).flip();
-        boolean posted = owner.loop().post(() -> {
-            long beganNanos = request.bill() == null ? 0 : owner.clock().nowNanos();
-            appends[owner.loop().index()].append(part, topic, copy.bytes());
-            owner.writeGathered();
-            copy.release();
-            if (request.bill() != null) request.bill().worked(owner.clock().nowNanos() - beganNanos);
-        });
-        if (posted) return;
-        copy.release();
-        part.refuse(Errors.REQUEST_TIMED_OUT, "the partition's event loop is overloaded");
+        if (row.records() == null) part.refuse(Errors.INVALID_RECORD, "no records");
+        else handovers[request.loop().index()].append(owner, part, row.records(), request);
+        return owner;
     }
 }

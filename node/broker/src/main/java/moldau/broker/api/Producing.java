@@ -3,6 +3,7 @@ package moldau.broker.api;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.Refused;
@@ -111,7 +112,7 @@ final class Producing {
 
     private void done(Part part) {
         if (home.loop().isCurrent()) doneHere(part);
-        else home.loop().insist(() -> doneHere(part));
+        else part.results.add(home.loop(), () -> doneHere(part));
     }
 
     private void doneHere(Part part) {
@@ -127,6 +128,8 @@ final class Producing {
         private final ProducerStamp stamp;
         private TopicImage topic;
         private Partition partition;
+        /// The outbox of the partition's loop; null if that is the connection's loop.
+        private Outbox<Task> results;
         private long lastOffset = -1;
         private boolean done;
         private volatile boolean awaitsReplicas;
@@ -179,6 +182,10 @@ final class Producing {
         /// @return null if it is not known
         TopicImage topic() {
             return topic;
+        }
+
+        void returnsThrough(Outbox<Task> outbox) {
+            results = outbox;
         }
 
         void startOffset(long offset) {

@@ -10,6 +10,7 @@ import static moldau.base.settings.Setting.ofString;
 import static moldau.base.settings.Setting.ofUnsetList;
 
 import java.util.List;
+import moldau.base.Loops;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
@@ -246,7 +247,7 @@ public final class BrokerSettings {
             TABLE.add(ofPassword("moldau.console.registry.url").internal()
                     .note("URL of another schema registry that the web console uses to decode records."));
     public static final Setting<Integer> MOLDAU_LOOPS =
-            TABLE.add(ofInt("moldau.loops").between(1, 64).internal()
+            TABLE.add(ofInt("moldau.loops").between(1, Loops.COUNT_MAX).internal()
                     .note("Number of event loops, the threads that serve connections and partitions."));
 
     /// Ours: without it no class is loaded by its name.

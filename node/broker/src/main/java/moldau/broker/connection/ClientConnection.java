@@ -21,15 +21,22 @@ import moldau.wire.message.Api;
 /// Kafka handles one request of a connection at a time, and clients rely on the order. So do we,
 /// with one exception that nobody can tell but by its speed: a Produce may start while earlier
 /// Produce requests wait for their replicas or their fsync, because the log already fixes their order.
+///
+/// A connection can move to another event loop. It then starts no request until all its responses have left, so each
+/// request is read, handled and answered on one loop.
 public final class ClientConnection implements Connection.Events {
     /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
     static final int OWED_MAX = 128;
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
     static final long UNSENT_BYTES_MAX = 8 << 20;
+    /// A connection that an overloaded loop has sent back does not move again for so long.
+    static final long SENT_BACK_NANOS = 60_000_000_000L;
 
     private final BoundListener listener;
     private final Endpoint peer;
-    private final ClientConnections all;
+    /// The connections of the loop that accepted this one, and of the loop that has it now.
+    private final ClientConnections first;
+    private ClientConnections all;
     private final FrameReader frames;
     private final Clock clock;
     private final ArrayDeque<PendingResponse> owed = new ArrayDeque<>(4);
@@ -67,6 +74,22 @@ public final class ClientConnection implements Connection.Events {
     private Postponed postponed;
     private boolean isPostponing;
     private Object attachment;
+    private final Affinity affinity = new Affinity();
+    private long openedNanos;
+    private long staysUntilNanos;
+    /// Where the connection goes once its responses have left; usually null.
+    private ClientConnections destination;
+    private boolean willDepart;
+    /// Null for most.
+    private Luggage luggage;
+
+    /// Something that a loop keeps for a connection, and that has to move with the connection.
+    public interface Luggage {
+        /// Takes it from the loop that the connection leaves. Called on that loop.
+        ///
+        /// @return gives it to the other loop, and runs there
+        Task pack(Loop from, Loop to);
+    }
 
     private record Postponed(Request request, PendingResponse response, int headerBytes) {}
 
@@ -79,6 +102,7 @@ public final class ClientConnection implements Connection.Events {
         this.listener = listener;
         this.peer = peer;
         this.host = peer.host();
+        this.first = all;
         this.all = all;
         this.clock = clock;
         this.login = listener.authentication().login(this);
@@ -91,7 +115,7 @@ public final class ClientConnection implements Connection.Events {
 
             @Override
             public void borrowEnds() {
-                all.apis().borrowEnds();
+                ClientConnection.this.all.apis().borrowEnds();
             }
         });
     }
@@ -144,6 +168,72 @@ public final class ClientConnection implements Connection.Events {
             isPostponing = false;
             resume();
         };
+    }
+
+    /// Keeps the bytes of the request that is being handled, until the caller releases the lease.
+    ///
+    /// @return null if the caller has to copy what it needs
+    public Buffers.Lease shareFrame() {
+        return frames.share();
+    }
+
+    /// Notes which loops own the partitions of the request that is being handled.
+    ///
+    /// @param owners one bit for each loop, by its index
+    public void uses(long owners) {
+        int better = affinity.used(owners, loop().index());
+        if (better == Affinity.STAY || destination != null || lastActiveNanos - staysUntilNanos < 0) return;
+        destination = all.welcoming(better);
+        departSoon();
+    }
+
+    /// Replaces what moves with this connection.
+    public void carries(Luggage it) {
+        luggage = it;
+    }
+
+    /// Returns to the loop that accepted the connection.
+    void goBack() {
+        staysUntilNanos = clock.nowNanos() + SENT_BACK_NANOS;
+        destination = first;
+        departSoon();
+    }
+
+    private void departSoon() {
+        if (destination == null || willDepart) return;
+        willDepart = true;
+        loop().atTurnEnd(this::depart);
+    }
+
+    private void depart() {
+        willDepart = false;
+        if (closed || !owed.isEmpty() || !leaving.isEmpty()) return;
+        ClientConnections to = destination;
+        destination = null;
+        // A mute and the tasks for the end of the connection belong to this loop.
+        boolean isTied = closing || resumePosted || mute.isOn() || whenClosed != null && !whenClosed.isEmpty();
+        if (isTied || !connection.canMove()) {
+            resume();
+            return;
+        }
+        Task unpack = luggage == null ? () -> {} : luggage.pack(loop(), to.loop());
+        all.departed(this);
+        all = to;
+        frames.takeFrom(to.loop().buffers());
+        connection.moveTo(to.loop(), () -> {
+            unpack.run();
+            all.arrived(this);
+            if (heldBack) resume();
+            else afterReading();
+        });
+    }
+
+    ClientConnections first() {
+        return first;
+    }
+
+    long openedNanos() {
+        return openedNanos;
     }
 
     BoundListener listener() {
@@ -212,7 +302,9 @@ public final class ClientConnection implements Connection.Events {
     @Override
     public void onOpen(Connection it) {
         connection = it;
-        lastActiveNanos = clock.nowNanos();
+        openedNanos = clock.nowNanos();
+        lastActiveNanos = openedNanos;
+        staysUntilNanos = openedNanos;
         all.opened(this);
         try {
             principal = listener.authentication().recognized(it);
@@ -305,7 +397,8 @@ public final class ClientConnection implements Connection.Events {
         lastActiveNanos = clock.nowNanos();
         PendingResponse sent;
         while ((sent = leaving.poll()) != null) sent.count(lastActiveNanos);
-        resume();
+        if (destination == null) resume();
+        else departSoon();
     }
 
     /// Whether nothing is under way.
@@ -379,7 +472,7 @@ public final class ClientConnection implements Connection.Events {
         if (closed || closing) return false;
         if (postponed != null) return takeAgain(frame);
         boolean isBare = login != null && login.awaitsBareProof();
-        heldBack = mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
+        heldBack = destination != null || mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
         if (heldBack) return false;
         if (isBare) {
             byte[] proof = new byte[frame.remaining()];
@@ -449,18 +542,19 @@ public final class ClientConnection implements Connection.Events {
 
     /// Sends what is answered at the head of the queue.
     void flush(long nowNanos) {
-        PendingResponse first;
-        while ((first = owed.peekFirst()) != null && first.isAnswered()) {
+        PendingResponse head;
+        while ((head = owed.peekFirst()) != null && head.isAnswered()) {
             owed.pollFirst();
-            if (first.holdsOthers()) othersOwed--;
-            if (first.leave(connection, nowNanos)) leaving.add(first);
-            if (first.closeWhy() == null) continue;
-            all.refused(this, first.closeWhy());
+            if (head.holdsOthers()) othersOwed--;
+            if (head.leave(connection, nowNanos)) leaving.add(head);
+            if (head.closeWhy() == null) continue;
+            all.refused(this, head.closeWhy());
             closing = true;
             connection.closeAfterSending();
         }
+        departSoon();
         // Not from within the handler of a frame: that loop goes on by itself.
-        if (heldBack && !resumePosted) {
+        if (heldBack && !resumePosted && destination == null) {
             resumePosted = true;
             loop().atTurnEnd(this::resumeLater);
         }

@@ -2,8 +2,10 @@ package moldau.broker.connection;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
@@ -12,11 +14,14 @@ import moldau.base.Network.Connection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All connections of one loop: what they share, and the broom that closes the silent ones.
+/// All connections of one loop: what they share, and the broom that closes the silent ones. Connections move between
+/// the loops of a broker as their [Affinity] says, unless that would overload a loop.
 public final class ClientConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnections.class);
     private static final long SWEEP_NANOS = 1_000_000_000L;
     private static final long STARVED_RETRY_NANOS = 20_000_000L;
+    /// In one sweep, an overloaded loop sends back one in so many of the connections that have moved to it.
+    private static final int SENT_BACK_ONE_IN = 4;
 
     private final Loop loop;
     private final Clock clock;
@@ -30,6 +35,11 @@ public final class ClientConnections {
     private final ConnectionMeters connections = new ConnectionMeters();
     private final LinkedHashSet<ClientConnection> open = new LinkedHashSet<>();
     private final ArrayList<ClientConnection> starved = new ArrayList<>();
+    private final LoopLoad load;
+    /// When each listener was last closed, for connections that were between two loops at that time.
+    private final Map<String, Long> listenerClosedNanos = new HashMap<>();
+    /// The connections of all loops that serve the same listeners, by the loop's index; empty if none can move.
+    private List<ClientConnections> neighbours = List.of();
     private boolean stopped;
 
     /// @param admission where everybody is counted who comes in, and told from here who leaves
@@ -45,6 +55,13 @@ public final class ClientConnections {
         this.apis = apis;
         this.refusals = refusals;
         this.responses = new ResponseWriter(loop.buffers(), meters);
+        this.load = new LoopLoad(loop, clock.nowNanos());
+    }
+
+    /// Lets connections move between these loops. Called before [#start].
+    public void neighbours(List<ClientConnections> all) {
+        assert all.get(loop.index()) == this : loop;
+        neighbours = all;
     }
 
     /// Begins sweeping. Called on the loop.
@@ -65,6 +82,7 @@ public final class ClientConnections {
 
     /// Closes who came by a listener that is no more. On the loop.
     public void closeThrough(String listener) {
+        listenerClosedNanos.put(listener, clock.nowNanos());
         for (ClientConnection each : new ArrayList<>(open)) if (each.listener().name().equals(listener)) each.close();
     }
 
@@ -109,6 +127,30 @@ public final class ClientConnections {
         admission.leaves(it.listener().name(), it.peer());
     }
 
+    Loop loop() {
+        return loop;
+    }
+
+    /// @return the connections of the loop with this index; null if no connection should move there now
+    ClientConnections welcoming(int index) {
+        if (index >= neighbours.size()) return null;
+        ClientConnections other = neighbours.get(index);
+        return other.load.needsHelpOf(load) ? null : other;
+    }
+
+    void departed(ClientConnection it) {
+        open.remove(it);
+        starved.removeIf(each -> each == it);
+        connections.moved(it, -1);
+    }
+
+    void arrived(ClientConnection it) {
+        open.add(it);
+        connections.moved(it, 1);
+        Long closedNanos = listenerClosedNanos.get(it.listener().name());
+        if (stopped || closedNanos != null && closedNanos - it.openedNanos() >= 0) it.close();
+    }
+
     void refused(ClientConnection it, String why) {
         refusals.accept(it, why);
     }
@@ -141,7 +183,17 @@ public final class ClientConnections {
             }
         }
         if (admission.isOverfull()) makeRoom();
+        load.measure(now);
+        if (neighbours.size() > 1) sendSomeBack(now);
         loop.at(now + SWEEP_NANOS, this::sweep);
+    }
+
+    /// Many busy clients of one partition would all move to its loop, and then share one core.
+    private void sendSomeBack(long nowNanos) {
+        List<ClientConnection> guests = open.stream().filter(
+                each -> nowNanos - each.lastActiveNanos() < SWEEP_NANOS && load.needsHelpOf(each.first().load))
+                .toList();
+        guests.subList(0, Math.ceilDiv(guests.size(), SENT_BACK_ONE_IN)).forEach(ClientConnection::goBack);
     }
 
     /// Closes who has been silent longest, for those who have to come in although the house is full.

@@ -22,9 +22,11 @@ final class ConnectionMeters {
     private static final class OfListener {
         private long came;
         private long went;
+        /// Connections that have moved here from other loops, less those that have moved away.
+        private long movedIn;
     }
 
-    private record Row(String listener, long came, long went) {}
+    private record Row(String listener, long open, long came, long went) {}
 
     private final TreeMap<String, OfListener> byListener = new TreeMap<>();
 
@@ -44,11 +46,17 @@ final class ConnectionMeters {
         of(it).went++;
     }
 
+    /// @param change 1 if the connection has moved here, and -1 if it has moved away
+    void moved(ClientConnection it, int change) {
+        of(it).movedIn += change;
+    }
+
     /// @param open the connections there are
     /// @param loop its number
     ConnectionFigures figures(Iterable<ClientConnection> open, int loop) {
         List<Row> rows = new ArrayList<>();
-        byListener.forEach((listener, of) -> rows.add(new Row(listener, of.came, of.went)));
+        byListener.forEach((listener, of) ->
+                rows.add(new Row(listener, of.came - of.went + of.movedIn, of.came, of.went)));
         int held = 0;
         int leaving = 0;
         for (ClientConnection each : open) {
@@ -61,7 +69,7 @@ final class ConnectionMeters {
             String processor = Integer.toString(loop);
             for (Row each : rows) {
                 String[] tags = {"listener", each.listener, "networkProcessor", processor};
-                to.value(OPEN, each.came - each.went, tags);
+                to.value(OPEN, each.open, tags);
                 to.value(CAME, each.came, tags);
                 to.value(WENT, each.went, tags);
             }

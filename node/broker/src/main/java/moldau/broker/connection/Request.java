@@ -13,6 +13,7 @@ import moldau.wire.message.Api;
 /// longer decodes it first, or copies it.
 public final class Request {
     private final ClientConnection client;
+    private final Loop loop;
     private final Api api;
     private final short version;
     private final int correlationId;
@@ -38,6 +39,7 @@ public final class Request {
             ClientConnection client, Api api, short version, int correlationId, String clientId,
             ByteBuffer body, long arrivedNanos, Asker passedOn) {
         this.client = client;
+        this.loop = client.loop();
         this.api = api;
         this.version = version;
         this.correlationId = correlationId;
@@ -187,9 +189,9 @@ public final class Request {
         return byFollower;
     }
 
-    /// The connection's loop: where the answer must be given.
+    /// The loop that read the request, where the answer must be given. The connection stays there until then.
     public Loop loop() {
-        return client.loop();
+        return loop;
     }
 
     public Endpoint peer() {

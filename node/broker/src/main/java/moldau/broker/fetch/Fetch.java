@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Loop;
 import moldau.base.Random;
+import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.fetch.FetchSession.Key;
@@ -63,7 +65,7 @@ public final class Fetch {
         FetchSessions mine = sessions[home.loop().index()];
         Found found = mine.find(body.sessionId(), body.sessionEpoch(), byId, follower >= 0,
                 count(body), home.clock().nowMs());
-        home.traffic().fetchSessions(mine.count(), mine.lost());
+        countSessions(home);
         switch (found) {
             case Found.Refused no ->
                 answers.refuse(responder, no.error());
@@ -120,11 +122,30 @@ public final class Fetch {
             answers.send(responder, listener, answer.sessionId(), told, home.image());
         });
         if (session != null) {
+            request.client().carries((from, to) -> move(session, from, to));
             session.waiting = new FetchSession.Waiting(reading, () ->
                     answers.send(responder, listener, answer.sessionId(), List.of(), home.image()));
         }
+        request.client().uses(reading.owners());
         responder.whenGone(reading::abandon);
         reading.start();
+    }
+
+    /// Takes a session from the loop that its connection leaves.
+    ///
+    /// @return gives the session to the other loop
+    private Task move(FetchSession session, Loop from, Loop to) {
+        if (!sessions[from.index()].release(session)) return () -> {};
+        countSessions(shards.on(from));
+        return () -> {
+            sessions[to.index()].adopt(session, shards.on(to).clock().nowMs());
+            countSessions(shards.on(to));
+        };
+    }
+
+    private void countSessions(Shard shard) {
+        FetchSessions mine = sessions[shard.loop().index()];
+        shard.traffic().fetchSessions(mine.count(), mine.lost());
     }
 
     private static void count(List<Asked> told, Shard home, boolean isFollower) {

@@ -7,7 +7,8 @@ import moldau.wire.Errors;
 /// The fetch sessions of one loop: which one a request speaks of, and which one goes when there are
 /// too many (behaviours 91-95).
 ///
-/// A client that comes back by another loop is told that its session is unknown, and opens a new one.
+/// A session moves with its connection. A client that reconnects to another loop is told that its session is unknown,
+/// and opens a new one.
 final class FetchSessions {
     static final int FINAL_EPOCH = -1;
     static final int INITIAL_EPOCH = 0;
@@ -67,6 +68,21 @@ final class FetchSessions {
 
     void remove(FetchSession session) {
         sessions.remove(session.id, session);
+    }
+
+    /// Gives up a session for another loop.
+    ///
+    /// @return false if the session is gone, or if another connection is using it
+    boolean release(FetchSession session) {
+        return sessions.get(session.id) == session && session.waiting == null && sessions.remove(session.id, session);
+    }
+
+    /// Takes over a session from another loop. If there is no room, its client is told that the session is unknown.
+    void adopt(FetchSession session, long nowMs) {
+        boolean fits = !sessions.containsKey(session.id)
+                && makeRoom(session.privileged, session.partitions.size(), nowMs);
+        if (fits) sessions.put(session.id, session);
+        else lost++;
     }
 
     int count() {

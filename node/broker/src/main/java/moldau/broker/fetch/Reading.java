@@ -76,6 +76,13 @@ final class Reading {
         return part;
     }
 
+    /// The loops that own what is asked, one bit for each.
+    long owners() {
+        long owners = 0;
+        for (Part each : parts) owners |= 1L << each.shard.loop().index();
+        return owners;
+    }
+
     void start() {
         if (terms.mayWait()) waits.readBegins();
         if (terms.mayWait()) timer = home.at(terms.deadlineNanos(), this::onDeadline);

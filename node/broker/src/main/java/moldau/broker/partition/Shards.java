@@ -27,11 +27,13 @@ public final class Shards {
         return shards[loop.index()];
     }
 
+    /// Steps of the golden ratio spread the partitions of a topic almost evenly, also when this broker leads only
+    /// every second or third of them. Brokers with equally many loops agree, so a follower's loop fetches from one
+    /// loop of the leader.
     public Shard of(Uuid topicId, int partition) {
         if (shards.length == 1) return shards[0];
-        long mixed = (topicId.high() ^ topicId.low()) + partition * 0x9E3779B97F4A7C15L;
-        mixed ^= mixed >>> 32;
-        return shards[(int) Math.floorMod(mixed, (long) shards.length)];
+        long mixed = ((topicId.high() ^ topicId.low()) + partition) * 0x9E3779B97F4A7C15L;
+        return shards[(int) ((mixed >>> 32) * shards.length >>> 32)];
     }
 
     /// As [#of(Uuid, int)] where perhaps only the name is known.

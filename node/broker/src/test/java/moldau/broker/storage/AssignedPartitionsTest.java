@@ -28,7 +28,7 @@ class AssignedPartitionsTest {
     @Test
     void aTopicThatIsMadeAgainWhileItsLogIsOpenedIsHeldByOneLoop() {
         var broker = new TwoLoops(1, SLOW);
-        Uuid after = new Uuid(9, 2);
+        Uuid after = new Uuid(9, 3);
         Shard owner = broker.shards.of(after, 0);
         Shard other = broker.shards.of(BEFORE, 0);
         assertNotSame(owner, other);
