@@ -1,10 +1,13 @@
 package moldau.trials.command;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.trials.scale.ScaleTrial;
+import moldau.trials.scale.TrafficTrial;
 import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Profile;
 import moldau.trials.simulation.Report;
@@ -21,7 +24,9 @@ import moldau.trials.simulation.Trace;
 ///         [--broken N] [--shrink no]         ends after so many failures; leaves them as they are
 ///   swarm --only SEED,SEED                   these
 ///   scale [--brokers N] [--partitions N]     what a large cluster takes, with the costs of its work
-///         [--restarts N]
+///         [--restarts N] [--loops N]
+///   scale --clients N [--loops 1,4,16]       the traffic that brokers carry with so many event loops
+///         [--brokers N] [--partitions N] [--spread PARTITIONS_PER_REQUEST] [--megabytes N]
 ///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
@@ -46,7 +51,8 @@ public final class Simulate {
         } catch (IllegalArgumentException notUnderstood) {
             System.err.println("moldau simulate: " + notUnderstood.getMessage());
             System.err.println("  run SEED [--log full] [--until MS] | shrink SEED [--runs N]"
-                    + " | swarm --seeds N | --hours H [--from SEED] | scale [--brokers N] [--partitions N]");
+                    + " | swarm --seeds N | --hours H [--from SEED] | scale [--brokers N] [--partitions N]"
+                    + " [--loops N] [--clients N]");
             code = 2;
         }
         System.exit(code);
@@ -69,10 +75,22 @@ public final class Simulate {
     }
 
     private int scale() {
-        new ScaleTrial(Integer.parseInt(options.text("brokers", "10")),
-                Integer.parseInt(options.text("partitions", "10000")), System.out::println)
-                .run(Integer.parseInt(options.text("restarts", "2")));
+        if (options.has("clients")) return traffic();
+        new ScaleTrial(number("brokers", 10), number("partitions", 10_000), number("loops", 2), System.out::println)
+                .run(number("restarts", 2));
         return 0;
+    }
+
+    private int traffic() {
+        var load = new TrafficTrial.Load(number("brokers", 1), number("partitions", 256), number("clients", 0),
+                number("spread", 1), number("megabytes", 200) * 1_000_000L);
+        List<Integer> loops = Stream.of(options.text("loops", "1,4,16").split(",")).map(Integer::valueOf).toList();
+        TrafficTrial.compare(load, loops, System.out::println);
+        return 0;
+    }
+
+    private int number(String option, int otherwise) {
+        return Integer.parseInt(options.text(option, "" + otherwise));
     }
 
     private Plan plan(long seed) {

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.LogDir;
+import moldau.base.Loops;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
@@ -27,17 +28,21 @@ final class LargeCluster {
     private static final String CLUSTER_ID = "TGFyZ2VDbHVzdGVyX2lkXw";
     private static final LogDir DATA = new LogDir("/data");
     private static final int CLIENT_PORT = 9092;
-    /// As on a machine of four cores.
-    private static final int LOOPS = 2;
 
     private final Universe universe;
     private final int brokers;
+    private final int loops;
     /// Those that run, by their ids.
     private final Map<Integer, Node> nodes = new TreeMap<>();
 
-    LargeCluster(Universe universe, int brokers) {
+    /// @param loops the event loops of each node
+    LargeCluster(Universe universe, int brokers, int loops) {
+        if (loops < 1 || loops > Loops.COUNT_MAX) {
+            throw new IllegalArgumentException("a node has 1 to " + Loops.COUNT_MAX + " event loops");
+        }
         this.universe = universe;
         this.brokers = brokers;
+        this.loops = loops;
     }
 
     List<Integer> brokerIds() {
@@ -53,7 +58,7 @@ final class LargeCluster {
     }
 
     void start(int id) {
-        SimWorld world = host(id).boot(LOOPS);
+        SimWorld world = host(id).boot(loops);
         var directories = new Directories(world, List.of(DATA), DATA);
         if (directories.isUnformatted()) {
             new Format(world, new Format.Wish(CLUSTER_ID, id, false, Format.Quorum.None.ELSEWHERE,
@@ -107,6 +112,11 @@ final class LargeCluster {
     int activeController() {
         return IntStream.rangeClosed(1, CONTROLLERS)
                 .filter(id -> runs(id) && nodes.get(id).leadsQuorumIn() >= 0).findFirst().orElse(0);
+    }
+
+    /// The active controller's metadata.
+    ClusterImage image() {
+        return nodes.get(activeController()).image();
     }
 
     /// Whether the active controller's metadata is so, and every broker that runs shows its clients that or newer.

@@ -45,12 +45,12 @@ public final class ScaleTrial {
     private final Links admin;
 
     /// @param report takes each finding, as a row of a table
-    public ScaleTrial(int brokers, int partitions, Consumer<String> report) {
+    public ScaleTrial(int brokers, int partitions, int loops, Consumer<String> report) {
         if (brokers <= REPLICAS || partitions < PARTITIONS_A_TOPIC) {
             throw new IllegalArgumentException("it takes more than " + REPLICAS + " brokers, and at least "
                     + PARTITIONS_A_TOPIC + " partitions");
         }
-        this.cluster = new LargeCluster(universe, brokers);
+        this.cluster = new LargeCluster(universe, brokers, loops);
         this.topics = partitions / PARTITIONS_A_TOPIC;
         this.report = report;
         var settings = Map.of("bootstrap.servers", cluster.address(cluster.brokerIds().getLast()).toString(),
@@ -93,7 +93,7 @@ public final class ScaleTrial {
                         .withNumPartitions(partitions).withReplicationFactor(REPLICAS)).toList()));
     }
 
-    private static void checkMade(Response answer) {
+    static void checkMade(Response answer) {
         for (var each : ((CreateTopicsResponse) answer).topics()) {
             if (each.errorCode() != Errors.NONE) throw new IllegalStateException("a topic was not made: " + each);
         }

@@ -13,7 +13,7 @@ class ScaleTrialTest {
     void aClusterComesThroughEveryStepWhileWorkTakesTime() {
         var rows = new ArrayList<String>();
 
-        new ScaleTrial(5, 200, rows::add).run(1);
+        new ScaleTrial(5, 200, 2, rows::add).run(1);
 
         assertEquals(8, rows.size(), rows::toString);
         assertTrue(rows.getLast().contains("the active controller is killed"), rows::toString);
