@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import moldau.client.Admin;
-import moldau.client.common.TopicPartition;
+import moldau.client.TopicPartition;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.wire.message.CreateTopicsRequest;

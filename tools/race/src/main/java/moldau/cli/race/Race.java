@@ -3,11 +3,13 @@ package moldau.cli.race;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import moldau.cli.race.Heat.Rival;
 import moldau.cli.race.Heat.Unit;
 import moldau.client.common.serialization.StringSerializer;
@@ -23,6 +25,8 @@ final class Race {
     /// A broker rests when it uses less than a tenth of a core for so long.
     private static final int REST_MS = 200;
     private static final int RESTS_AWAITED_MAX = 15;
+    /// Brokers are measured with the event loops of a small machine, and with those of a machine of 16 cores.
+    private static final List<Integer> LOOPS = List.of(1, 8);
 
     /// @param rounds that count, after `warmUps` that do not
     /// @param scale of the counts of the heats
@@ -32,7 +36,13 @@ final class Race {
     }
 
     /// A load, what it is told, and the process whose CPU counts.
-    private record Side(LoadProcess load, List<String> words, ProcessMeter measured) {}
+    ///
+    /// @param variant what tells this side from our others in the same heat; empty if it is the only one
+    private record Side(LoadProcess load, List<String> words, ProcessMeter measured, String variant) {
+        Side(LoadProcess load, List<String> words, ProcessMeter measured) {
+            this(load, words, measured, "");
+        }
+    }
 
     private final RaceFolder folder;
     private final PeerJars peers;
@@ -84,12 +94,31 @@ final class Race {
         libraries(of(heats, Rival.CLIENT));
         libraries(of(heats, Rival.STREAMS));
         for (Heat each : of(heats, Rival.RABBIT)) rabbit(each);
-        if (ofBrokers.isEmpty()) return;
-        try (var client = new LoadProcess(folder, "client-of-brokers", theirLoads, LoadClasses.KAFKA_MAIN)) {
-            if (!runAll(ofBrokers, each -> run(each, new Side(client, words(each, ours), ours.meter()),
-                    new Side(client, words(each, theirs), theirs.meter())))) return;
+        if (!ofBrokers.isEmpty()) brokers(ofBrokers, racesNodes);
+    }
+
+    private void brokers(List<Heat> heats, boolean racesNodes) throws IOException, InterruptedException {
+        ours.stop();
+        var nodes = new LinkedHashMap<String, RacedNode>();
+        for (int loops : LOOPS) {
+            RacedNode node = RacedNode.moldau(folder, keys, loops);
+            secondsToFirstRecord(node, true);
+            nodes.put(", " + loops + (loops == 1 ? " event loop" : " event loops"), node);
         }
-        if (racesNodes) ofNodes("peak memory under load", MEGABYTES, ours.meter().peakMb(), theirs.meter().peakMb());
+        try (var client = new LoadProcess(folder, "client-of-brokers", theirLoads, LoadClasses.KAFKA_MAIN)) {
+            boolean allRan = runAll(heats, heat -> {
+                var sides = new ArrayList<Side>();
+                for (var each : nodes.entrySet()) {
+                    sides.add(new Side(client, words(heat, each.getValue()), each.getValue().meter(), each.getKey()));
+                }
+                run(heat, sides, new Side(client, words(heat, theirs), theirs.meter()));
+            });
+            if (!allRan || !racesNodes) return;
+        }
+        for (var each : nodes.entrySet()) {
+            ofNodes("peak memory under load" + each.getKey(), MEGABYTES, each.getValue().meter().peakMb(),
+                    theirs.meter().peakMb());
+        }
     }
 
     private static List<Heat> of(List<Heat> heats, Rival rival) {
@@ -129,7 +158,7 @@ final class Race {
         Rival rival = heats.getFirst().rival();
         try (var our = new LoadProcess(folder, "moldau-" + rival.section, ourLoads, LoadClasses.KAFKA_MAIN);
                 var their = new LoadProcess(folder, "kafka-" + rival.section, theirLoads, LoadClasses.KAFKA_MAIN)) {
-            if (!runAll(heats, each -> run(each, new Side(our, words(each, ours), our.meter()),
+            if (!runAll(heats, each -> run(each, List.of(new Side(our, words(each, ours), our.meter())),
                     new Side(their, words(each, ours), their.meter())))) return;
             add(new RaceLine(rival.section, rival.peer, "the most memory in all these", MEGABYTES,
                     List.of(our.meter().peakMb()), List.of(their.meter().peakMb()), ""));
@@ -147,7 +176,7 @@ final class Race {
             try (var rabbit = new RabbitNode(folder, script.get());
                     var our = new LoadProcess(folder, "client-of-moldau", theirLoads, LoadClasses.KAFKA_MAIN);
                     var their = new LoadProcess(folder, "client-of-rabbitmq", theirLoads, LoadClasses.RABBIT_MAIN)) {
-                run(heat, new Side(our, words(heat, ours), ours.meter()),
+                run(heat, List.of(new Side(our, words(heat, ours), ours.meter())),
                         new Side(their, words(heat, rabbit.address()), rabbit.meter()));
             }
         });
@@ -184,29 +213,33 @@ final class Race {
         return words;
     }
 
-    private void run(Heat heat, Side our, Side their) throws IOException, InterruptedException {
+    /// Adds a line for each of our sides. All are compared with the same rounds of the other system.
+    private void run(Heat heat, List<Side> our, Side their) throws IOException, InterruptedException {
         int count = Math.max(1, (int) (heat.count() * size.scale()));
-        int ourLoad = our.load().open(our.words());
-        int theirLoad = their.load().open(their.words());
-        var ourFigures = new ArrayList<Double>();
-        var theirFigures = new ArrayList<Double>();
+        List<Side> sides = Stream.concat(our.stream(), Stream.of(their)).toList();
+        int[] loads = new int[sides.size()];
+        for (int i = 0; i < loads.length; i++) loads[i] = sides.get(i).load().open(sides.get(i).words());
+        List<ArrayList<Double>> figures = sides.stream().map(_ -> new ArrayList<Double>()).toList();
         for (int round = -size.warmUps(); round < size.rounds(); round++) {
-            if (round == 0) awaitRest(our.measured(), their.measured());
-            double ourFigure = figure(heat, count, our.load().round(ourLoad, count, our.measured()));
-            double theirFigure = figure(heat, count, their.load().round(theirLoad, count, their.measured()));
-            if (round < 0) continue;
-            ourFigures.add(ourFigure);
-            theirFigures.add(theirFigure);
+            if (round == 0) awaitRest(sides);
+            for (int i = 0; i < loads.length; i++) {
+                Side side = sides.get(i);
+                double figure = figure(heat, count, side.load().round(loads[i], count, side.measured()));
+                if (round >= 0) figures.get(i).add(figure);
+            }
         }
-        var line = new RaceLine(heat.rival().section, heat.rival().peer, heat.name(), heat.unit().text,
-                ourFigures, theirFigures, "");
-        if (line.ratio() > RaceLine.GOAL && heat.unit() != Unit.P99) {
-            line = line.profiled(RaceProfile.of(folder, heat.id(), our.measured(),
-                    () -> our.load().round(ourLoad, count, our.measured()).cpu()));
+        for (int i = 0; i < our.size(); i++) {
+            Side side = our.get(i);
+            int load = loads[i];
+            var line = new RaceLine(heat.rival().section + side.variant(), heat.rival().peer, heat.name(),
+                    heat.unit().text, figures.get(i), figures.getLast(), "");
+            if (line.ratio() > RaceLine.GOAL && heat.unit() != Unit.P99) {
+                line = line.profiled(RaceProfile.of(folder, heat.id() + (i == 0 ? "" : "-" + i), side.measured(),
+                        () -> side.load().round(load, count, side.measured()).cpu()));
+            }
+            add(line);
         }
-        our.load().closeLoad(ourLoad);
-        their.load().closeLoad(theirLoad);
-        add(line);
+        for (int i = 0; i < loads.length; i++) sides.get(i).load().closeLoad(loads[i]);
     }
 
     private static double figure(Heat heat, int count, LoadProcess.Round round) {
@@ -214,12 +247,18 @@ final class Race {
     }
 
     /// What the heat before has left to do, such as deleting its topics, is not to count for this one.
-    private static void awaitRest(ProcessMeter one, ProcessMeter other) throws IOException, InterruptedException {
+    private static void awaitRest(List<Side> sides) throws IOException, InterruptedException {
         for (int i = 0; i < RESTS_AWAITED_MAX; i++) {
-            long beforeNanos = one.cpu().nanos() + other.cpu().nanos();
+            long beforeNanos = cpuNanos(sides);
             Thread.sleep(REST_MS);
-            if (one.cpu().nanos() + other.cpu().nanos() - beforeNanos <= REST_MS * 1_000_000L / 10) return;
+            if (cpuNanos(sides) - beforeNanos <= REST_MS * 1_000_000L / 10) return;
         }
+    }
+
+    private static long cpuNanos(List<Side> sides) throws IOException {
+        long nanos = 0;
+        for (Side each : sides) nanos += each.measured().cpu().nanos();
+        return nanos;
     }
 
     private void add(RaceLine line) {

@@ -20,13 +20,13 @@ public final class RaceCommand {
     static final String CODE = "M-2070 NO_RACE";
 
     private static final String NODE_LINES = "node";
-    private static final long DISK_BYTES_MIN = 4L << 30;
+    private static final long DISK_BYTES_MIN = 6L << 30;
 
     private RaceCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
-                .flag("--quick", "run fewer and shorter rounds, in under five minutes on two cores")
+                .flag("--quick", "run fewer and shorter rounds, in a few minutes")
                 .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
                         + " client or streams-join; can be repeated")
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
@@ -119,7 +119,8 @@ public final class RaceCommand {
         given.all("--only").forEach(each -> command.add("--only " + each));
         return List.of(
                 "Written by `" + String.join(" ", command) + "`: " + Version.text() + " beside Apache Kafka "
-                        + peers.version() + ", both with their default settings.",
+                        + peers.version() + ", both with their default settings,",
+                "except that Moldau's broker lines name their number of event loops.",
                 "The machine, which nodes and loads share: " + machine() + ".",
                 "A ratio is Moldau's figure divided by the other system's, so lower is better. Each workload runs "
                         + (size.warmUps() + size.rounds()) + " rounds on both sides,",

@@ -27,8 +27,9 @@ final class RacedNode {
     private final Path settings;
     private Process process;
 
-    private RacedNode(RaceFolder folder, String name, List<String> format, List<String> start, RaceKeys keys)
-            throws IOException {
+    /// @param more lines of settings beyond those that both sides have
+    private RacedNode(RaceFolder folder, String name, List<String> format, List<String> start, RaceKeys keys,
+            String... more) throws IOException {
         this.folder = folder;
         this.name = name;
         this.format = format;
@@ -49,12 +50,22 @@ final class RacedNode {
                 share.coordinator.state.topic.min.isr=1
                 group.initial.rebalance.delay.ms=0
                 log.segment.delete.delay.ms=0
-                """.formatted(port, tlsPort, RaceFolder.freePort(), name) + String.join("\n", keys.ofNode()) + "\n");
+                """.formatted(port, tlsPort, RaceFolder.freePort(), name)
+                + String.join("\n", joined(keys.ofNode(), more)) + "\n");
     }
 
     static RacedNode moldau(RaceFolder folder, RaceKeys keys) throws IOException {
-        return new RacedNode(folder, "moldau", joined(Launcher.command(), "kafka-storage"),
-                joined(Launcher.command(), "server", "start", "-c"), keys);
+        return moldau(folder, keys, "moldau");
+    }
+
+    /// A node with so many event loops, whatever the machine.
+    static RacedNode moldau(RaceFolder folder, RaceKeys keys, int loops) throws IOException {
+        return moldau(folder, keys, "moldau-loops-" + loops, "moldau.loops=" + loops);
+    }
+
+    private static RacedNode moldau(RaceFolder folder, RaceKeys keys, String name, String... more) throws IOException {
+        return new RacedNode(folder, name, joined(Launcher.command(), "kafka-storage"),
+                joined(Launcher.command(), "server", "start", "-c"), keys, more);
     }
 
     static RacedNode apache(RaceFolder folder, RaceKeys keys, PeerJars peers) throws IOException {
