@@ -133,9 +133,19 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
+      <!-- Apache Kafka's tools would bring an older version into the system tests, on which the console fails. -->
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${awssdk.version}</version></dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version>
+        <!-- It speaks HTTP by the JDK's own client. -->
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version>
         <!-- It speaks HTTP by the JDK's own client. -->
         <exclusions>
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
@@ -297,6 +307,8 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${surefire.args}</argLine>
+            <!-- No test, and no node that a test starts, may ask a cloud's real metadata service. -->
+            <environmentVariables><AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED></environmentVariables>
             <properties>
               <configurationParameters>junit.jupiter.execution.timeout.default=${test.minutes}m</configurationParameters>
             </properties>

@@ -1,13 +1,5 @@
 package moldau.broker.config;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import moldau.base.settings.Secret;
-import moldau.base.settings.Setting;
-import moldau.base.settings.SettingTable;
-import moldau.base.settings.Settings;
 import static moldau.base.settings.Setting.ofBoolean;
 import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
@@ -15,6 +7,16 @@ import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofPassword;
 import static moldau.base.settings.Setting.ofShort;
 import static moldau.base.settings.Setting.ofString;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.base.settings.Secret;
+import moldau.base.settings.Setting;
+import moldau.base.settings.SettingTable;
+import moldau.base.settings.Settings;
 
 /// The settings behind the prefixes `rsm.config.` and `rlmm.config.`: where the tier lies and how its objects are
 /// written, under the keys of Aiven's plug-in, and what `__remote_log_metadata` is like.
@@ -53,6 +55,13 @@ public final class TierStoreSettings {
             .note("The secret key; by default the variable `AWS_SECRET_ACCESS_KEY`."));
     public static final Setting<Secret> SESSION_TOKEN = STORE.add(ofPassword("storage.aws.session.token")
             .note("The session token; by default the variable `AWS_SESSION_TOKEN`."));
+    public static final Setting<String> CREDENTIALS_FILE =
+            STORE.add(ofString("storage.aws.credentials.file").nonEmpty()
+                    .note("A file with credentials, which can be replaced while the broker runs."));
+    public static final Setting<String> CREDENTIALS_PROVIDER =
+            STORE.add(ofString("storage.aws.credentials.provider.class").nonEmpty()
+                    .note("The AWS SDK's provider of credentials, such as `InstanceProfileCredentialsProvider`; by "
+                            + "default it follows from the environment."));
     public static final Setting<String> KEY_PREFIX = STORE.add(ofString("key.prefix", "")
             .note("Text before the key of every object, such as `cluster-a/`."));
     public static final Setting<Integer> CHUNK_BYTES = STORE.add(ofInt("chunk.size", 4 << 20).between(1024, 64 << 20)
@@ -199,6 +208,9 @@ public final class TierStoreSettings {
         if (store.isGiven(KEY_ID) != store.isGiven(KEY_SECRET)) {
             all.add(KEY_ID.key() + " and " + KEY_SECRET.key() + " must be set together.");
         }
+        List<String> sources = Stream.of(KEY_ID, CREDENTIALS_FILE, CREDENTIALS_PROVIDER).filter(store::isGiven)
+                .map(Setting::key).toList();
+        if (sources.size() > 1) all.add(String.join(" and ", sources) + " are set: choose one source of credentials.");
         if (!store.find(ENDPOINT).orElse("http://s3").matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
             all.add(ENDPOINT.key() + " must be a URL such as https://host or http://host:port.");
         }

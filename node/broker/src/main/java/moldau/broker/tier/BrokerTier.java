@@ -126,6 +126,8 @@ public final class BrokerTier {
                 store.find(TierStoreSettings.KEY_ID).map(Secret::reveal).orElse(null),
                 store.find(TierStoreSettings.KEY_SECRET).orElse(null),
                 store.find(TierStoreSettings.SESSION_TOKEN).orElse(null),
+                store.find(TierStoreSettings.CREDENTIALS_FILE).orElse(null),
+                store.find(TierStoreSettings.CREDENTIALS_PROVIDER).map(String::strip).orElse(null),
                 store.find(TierStoreSettings.STORAGE_CLASS).orElse(null), store.get(TierStoreSettings.PART_BYTES),
                 store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS));
         try {

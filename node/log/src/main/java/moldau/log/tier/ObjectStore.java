@@ -44,13 +44,23 @@ public interface ObjectStore extends AutoCloseable {
     }
 
     /// @param endpoint null for Amazon's
-    /// @param keyId null: this, `secret` and `token` come from the environment
+    /// @param keyId null: this, `secret` and `token` come from another source
     /// @param token null for none
+    /// @param credentialsFile the path of a file with credentials, or null
+    /// @param credentialsProvider the class name of one of the AWS SDK's providers, or null to go by the environment
     /// @param storageClass null for the bucket's own
     /// @param partBytes of an upload in parts
     /// @param callMs how long a call may take with all its attempts
     /// @param attemptMs how long one attempt may take
     record Bucket(
             String name, String region, String endpoint, boolean isPathStyle, String keyId, Secret secret,
-            Secret token, String storageClass, int partBytes, long callMs, long attemptMs) {}
+            Secret token, String credentialsFile, String credentialsProvider, String storageClass, int partBytes,
+            long callMs, long attemptMs) {
+        /// A bucket whose credentials are the given keys, or come from the environment.
+        public Bucket(String name, String region, String endpoint, boolean isPathStyle, String keyId, Secret secret,
+                Secret token, String storageClass, int partBytes, long callMs, long attemptMs) {
+            this(name, region, endpoint, isPathStyle, keyId, secret, token, null, null, storageClass, partBytes, callMs,
+                    attemptMs);
+        }
+    }
 }
