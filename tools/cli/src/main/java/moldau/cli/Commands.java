@@ -10,6 +10,7 @@ import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
 import moldau.cli.cluster.ClusterCommand;
 import moldau.cli.cluster.DemoCommand;
+import moldau.cli.doctor.DoctorCommand;
 import moldau.cli.group.Group;
 import moldau.cli.group.GroupList;
 import moldau.cli.kafka.Scripts;
@@ -65,6 +66,7 @@ final class Commands {
             "balance",
             "top",
             "history",
+            "doctor",
             "user add ls rm",
             "demo analytics",
             "race",
@@ -115,6 +117,7 @@ final class Commands {
             case "user" -> UserCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
+            case "doctor" -> DoctorCommand.run(terminal, rest);
             case "acl" -> AclCommand.run(terminal, rest);
             case "quota" -> QuotaCommand.run(terminal, rest);
             case "quorum" -> QuorumCommand.run(terminal, rest);

@@ -58,6 +58,12 @@ public record NodeSettings(
     /// Where Kafka would listen on all interfaces for want of a `listeners` line, we listen on
     /// loopback only; see docs/reference/differences.md.
     public static Read read(Map<String, String> given) {
+        if (given.containsKey("zookeeper.connect") && given.getOrDefault("process.roles", "").isBlank()) {
+            return new Read.Bad(List.of("These settings are for a broker in ZooKeeper mode: they have zookeeper.connect"
+                    + " and no process.roles. Like Apache Kafka 4, Moldau runs only in KRaft mode. Migrate an existing"
+                    + " cluster to KRaft with Apache Kafka 3.9 first. For a new cluster, start from"
+                    + " config/server.properties."));
+        }
         Map<String, String> texts = new TreeMap<>(given);
         List<String> complaints = new ArrayList<>();
         alignIds(texts, complaints);

@@ -47,9 +47,13 @@ public record NewNode(
 
     private static final int PORT_MAX = 65_000;
 
+    /// An id that begins with a hyphen is drawn again, because Apache Kafka's tools would read it as an option.
     static String randomId() {
-        var id = UUID.randomUUID();
-        return Uuid.random(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+        while (true) {
+            var bits = UUID.randomUUID();
+            Uuid id = Uuid.random(bits.getMostSignificantBits(), bits.getLeastSignificantBits());
+            if (!id.isReserved()) return id.toString();
+        }
     }
 
     /// The first of two ports in a row that nobody listens at.

@@ -17,6 +17,7 @@ import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.wire.Errors;
 import moldau.wire.message.DescribeQuorumResponse;
 
 /// `moldau quorum status|join|leave`.
@@ -24,6 +25,8 @@ public final class QuorumCommand {
     private static final String AUTO_JOIN = QuorumSettings.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE.key();
     /// A controller looks at its place among the voters every `controller.quorum.request.timeout.ms`, two seconds.
     private static final long COMEBACK_MS_MAX = 3_000;
+    /// An election takes a few seconds. A longer wait would only delay the news that there is no majority.
+    private static final String STATUS_TIMEOUT_MS = "10000";
 
     private QuorumCommand() {}
 
@@ -42,7 +45,8 @@ public final class QuorumCommand {
         Arguments given = Session.read(terminal, Session.grammar("moldau quorum status"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
-            Quorum.Status quorum = cluster.admin().quorum().describe();
+            cluster.prefer("default.api.timeout.ms", STATUS_TIMEOUT_MS);
+            Quorum.Status quorum = describe(cluster);
             var partition = quorum.partition();
             int voters = partition.currentVoters().size();
             terminal.out().println(voters + (voters == 1 ? " voter" : " voters") + ", leader " + partition.leaderId()
@@ -57,6 +61,25 @@ public final class QuorumCommand {
             table.print(terminal.out());
             return Exit.OK;
         });
+    }
+
+    /// A broker describes the cluster by itself, but forwards the request for the quorum to the active controller.
+    private static Quorum.Status describe(ClusterClients cluster) {
+        cluster.admin().describeCluster();
+        try {
+            return cluster.admin().quorum().describe();
+        } catch (Refused refused) {
+            if (!Errors.retriable(refused.code())) throw refused;
+            throw noController(cluster);
+        } catch (Unreachable unreachable) {
+            throw noController(cluster);
+        }
+    }
+
+    private static Failure noController(ClusterClients cluster) {
+        return Failure.of(Exit.NOT_REACHABLE, "M-2035 NO_MAJORITY", "the broker at " + cluster.address()
+                + " responds, but reaches no active controller: a majority of the controllers must be running")
+                .hint("find the cause", "moldau doctor -b " + cluster.address());
     }
 
     private static void row(Table table, Quorum.Status quorum, DescribeQuorumResponse.ReplicaState each, String role) {
@@ -107,7 +130,7 @@ public final class QuorumCommand {
     }
 
     private static int leave(Terminal terminal, Arguments given, ClusterClients cluster, int node) {
-        Quorum.Status now = cluster.admin().quorum().describe();
+        Quorum.Status now = describe(cluster);
         var voters = now.partition().currentVoters();
         DescribeQuorumResponse.ReplicaState leaving = null;
         for (var each : voters) if (each.replicaId() == node) leaving = each;

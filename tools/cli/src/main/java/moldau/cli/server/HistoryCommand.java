@@ -118,14 +118,16 @@ public final class HistoryCommand {
 
     private static Path data(Arguments given, Map<String, String> environment) {
         var places = new ArrayList<String>();
+        Arguments node = NodeOptions.grammar("moldau history")
+                .read(given.has("-c") ? List.of("-c", given.get("-c", "")) : List.of());
         if (given.has("--data")) places.add(given.get("--data", ""));
-        else if (NodeOptions.isDevelopment(given, environment)) {
+        else if (NodeOptions.serviceFile(node, environment) instanceof String service) {
+            places.add(NodeOptions.read(node, service, environment).metadataLogDir());
+        } else if (NodeOptions.isDevelopment(given, environment)) {
             places.addAll(NodeFolders.DATA);
             new LocalCluster(Path.of(LocalCluster.FOLDER)).nodes().forEach(each -> places.add(each.data().toString()));
         } else {
-            Arguments file = NodeOptions.grammar("moldau history")
-                    .read(given.has("-c") ? List.of("-c", given.get("-c", "")) : List.of());
-            places.add(NodeOptions.read(file, environment).metadataLogDir());
+            places.add(NodeOptions.read(node, environment).metadataLogDir());
         }
         for (String each : places) {
             Path file = Path.of(each, NodeHistory.FILE);

@@ -1,11 +1,13 @@
 package moldau.cli.server;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import moldau.broker.config.EnvironmentSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -32,6 +34,13 @@ final class NodeOptions {
     static boolean isDevelopment(Arguments given, Map<String, String> environment) {
         return file(given) == null
                 && !EnvironmentSettings.read(environment).containsKey("process.roles");
+    }
+
+    /// Returns the configuration file of the Debian service if a command that only looks at a node means that
+    /// service: the command names no node, and no node was started in this directory. Otherwise returns null.
+    static String serviceFile(Arguments given, Map<String, String> environment) {
+        boolean isNamed = !isDevelopment(given, environment) || given.has("--port") || given.has("--set");
+        return isNamed ? null : NodeFolders.serviceFile(Path.of(""), NodeFolders.SERVICE);
     }
 
     /// The file that is named; null without one.

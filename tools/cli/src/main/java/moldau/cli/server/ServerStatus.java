@@ -28,7 +28,9 @@ public final class ServerStatus {
             terminal.out().print(given.grammar().help());
             return Exit.OK;
         }
-        NodeSettings settings = NodeOptions.read(given, terminal.environment());
+        String service = NodeOptions.serviceFile(given, terminal.environment());
+        NodeSettings settings = service == null ? NodeOptions.read(given, terminal.environment())
+                : NodeOptions.read(given, service, terminal.environment());
         NodeFile file = ServerStop.running(given, settings);
         if (!answers(file.address())) {
             throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE",

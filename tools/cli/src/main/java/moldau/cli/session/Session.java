@@ -87,7 +87,8 @@ public final class Session {
     static Failure unreachable(Unreachable e) {
         return Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", e.getMessage())
                 .hint("start a node", "moldau")
-                .hint("elsewhere", "add -b host:port to use another cluster");
+                .hint("elsewhere", "add -b host:port to use another cluster")
+                .hint("find the cause", "moldau doctor, with the same connection options");
     }
 
     /// What `--command-config`, `-X` and `-b` say together; `bootstrap.servers` is empty if nobody names a broker.
