@@ -31,7 +31,13 @@ public final class ShareGroups {
     ///
     /// @param start all records before it are finished
     /// @param lag how many records are not
-    public record Standing(long start, int leaderEpoch, long lag) {}
+    /// @param redeliveries how many of those were delivered before, and then released or not acknowledged in time.
+    ///     Apache Kafka does not report them, so the count is 0 there
+    public record Standing(long start, int leaderEpoch, long lag, long redeliveries) {
+        public Standing(long start, int leaderEpoch, long lag) {
+            this(start, leaderEpoch, lag, 0);
+        }
+    }
 
     ShareGroups(Groups groups) {
         this.groups = groups;
@@ -84,7 +90,7 @@ public final class ShareGroups {
                 short error = row.errorCode();
                 if (error == Errors.TOPIC_AUTHORIZATION_FAILED || error == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
                 Refused.check(error, partition.toString(), row.errorMessage());
-                all.put(partition, new Standing(row.startOffset(), row.leaderEpoch(), row.lag()));
+                all.put(partition, new Standing(row.startOffset(), row.leaderEpoch(), row.lag(), row.redeliveries()));
             }
         }
         return all;

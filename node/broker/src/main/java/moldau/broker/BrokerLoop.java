@@ -33,13 +33,17 @@ import moldau.broker.connection.Apis;
 import moldau.broker.connection.Bill;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
+import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.DirectoryReports;
+import moldau.broker.controller.RefusedTopics;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.ShareCoordinators;
 import moldau.broker.coordinator.TransactionCoordinators;
+import moldau.broker.metrics.CleanerFigures;
+import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Components;
 import moldau.broker.partition.Partition;
@@ -86,6 +90,9 @@ final class BrokerLoop {
     private final AssignedPartitions assigned;
     private final Local local;
     private final LogUpkeep upkeep;
+    private final Fetchers fetchers;
+    /// Null where `log.cleaner.enable` is false.
+    private final Compactor compacting;
 
     /// Null without a remote tier.
     private final ShardTier tier;
@@ -103,7 +110,7 @@ final class BrokerLoop {
                     LogOpener opener,
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
-            ShareSessions shareSessions, QueueRoom queueRoom) {}
+            ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -120,7 +127,7 @@ final class BrokerLoop {
         var self = new BrokerIncarnation(node.nodeId(), needs.brokerEpoch());
         this.assigned = new AssignedPartitions(self, shard, common.shards(), common.opener(), moves, configs,
                 components);
-        Fetchers fetchers = replicate(common, configs);
+        this.fetchers = replicate(common, configs);
         var reports = new DirectoryReports(
                 node.nodeId(), shard, common.directories(), needs.controller(), needs.brokerEpoch());
         components.add(reports);
@@ -129,7 +136,7 @@ final class BrokerLoop {
 
         long keyTableBytes = common.world().memory().compactionBytes()
                 - (common.tier() == null ? 0 : common.tier().keyTableBytes());
-        Compactor compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
+        this.compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
                 ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective(), keyTableBytes))
                 : null;
@@ -148,7 +155,8 @@ final class BrokerLoop {
 
     private ShardTier tier(Common common, Configs configs, Fetchers fetchers) {
         var tier = new ShardTier(shard, common.shards(), common.tier(), assigned, configs,
-                purpose -> brokers(common.needs(), purpose), common.needs().controller());
+                purpose -> brokers(common.needs(), purpose),
+                common.refusedTopics().watching(common.needs().controller()));
         components.add(tier);
         shard.tiers(tier::of);
         fetchers.beginsAtTierEnd(() -> configs.layers(shard.image()).effective()
@@ -159,6 +167,21 @@ final class BrokerLoop {
     /// As [MissingStore#unreadable]. On the loop.
     List<String> partitionsWithoutStore() {
         return missingStore == null ? List.of() : missingStore.unreadable();
+    }
+
+    /// On the loop.
+    FollowerFigures followerFigures() {
+        return fetchers.figures();
+    }
+
+    /// On the loop. Returns null if compaction is disabled.
+    CleanerFigures cleanerFigures() {
+        return compacting == null ? null : compacting.figures();
+    }
+
+    /// On the loop. Returns why uploads to remote storage fail, or null if they do not.
+    String uploadFailure() {
+        return tier == null ? null : tier.uploadFailure();
     }
 
     /// On the loop; what it gives tells them on any thread.
@@ -193,13 +216,14 @@ final class BrokerLoop {
         var coordinators = new ShareCoordinators(shard, node.settings(), configs, common.queueRoom().memory(),
                 (partition, why) -> LOG.error("Cannot load the share groups' progress in {}", partition, why));
         Brokers brokers = brokers(needs, "share");
-        var creation = new TopicAutoCreation(needs.controller(), node.settings(), shard.loop());
+        ControllerChannel controller = common.refusedTopics().watching(needs.controller());
+        var creation = new TopicAutoCreation(controller, node.settings(), shard.loop());
         var states = new ShareStates(shard, common.shards(),
                 index -> common.locals().get(index).shares().coordinators(),
                 brokers, () -> creation.create(Set.of(CoordinatorTopics.SHARES)));
         // A dead letter may wait long for its replicas, and acknowledgements are not to wait behind it.
         var deadLetters = new DeadLetterSender(
-                shard, common.shards(), configs, brokers(needs, "dead-letters"), needs.controller());
+                shard, common.shards(), configs, brokers(needs, "dead-letters"), controller);
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
         List.of(coordinators, partitions, states, deadLetters).forEach(components::add);
         return new ShareLoop(

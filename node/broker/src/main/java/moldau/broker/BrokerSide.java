@@ -32,6 +32,7 @@ import moldau.broker.connection.Apis;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
@@ -84,6 +85,7 @@ final class BrokerSide {
     private final SchemaIds schemaIds = new SchemaIds();
     private final Admission admission;
     private final QueueRoom queueRoom;
+    private final RefusedTopics refusedTopics;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -133,13 +135,14 @@ final class BrokerSide {
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
         this.tier = BrokerTier.open(world, node);
         this.queueRoom = new QueueRoom(settings, world.memory().queueBytes());
+        this.refusedTopics = new RefusedTopics(world.clock());
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
                 new CleanerSlots(), tier, locals, markers,
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random()),
-                queueRoom);
+                queueRoom, refusedTopics);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);
@@ -149,7 +152,8 @@ final class BrokerSide {
         this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
                 node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
-                needs.features(), new TopicAutoCreation(needs.controller(), settings, each.loop()),
+                needs.features(),
+                new TopicAutoCreation(refusedTopics.watching(needs.controller()), settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
@@ -227,7 +231,7 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients, queueRoom,
+        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics,
                 List.of(admission::tell, hostRates::tell, throttles::tell));
     }
 

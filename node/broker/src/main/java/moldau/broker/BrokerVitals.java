@@ -2,6 +2,7 @@ package moldau.broker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.LogDir;
@@ -10,8 +11,12 @@ import moldau.base.metrics.Readings;
 import moldau.broker.Vitals.Asked;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.ConnectionFigures;
+import moldau.broker.controller.RefusedTopics;
+import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.metrics.ClientFigures;
+import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.metrics.GroupFigures;
+import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.partition.Shard;
 import moldau.broker.share.QueueRoom;
@@ -22,12 +27,13 @@ import moldau.broker.storage.DataDirectories;
 /// @param shared tell what belongs to no loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
-        List<Consumer<Readings>> shared) {
+        RefusedTopics refusedTopics, List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
             "Log directories that are offline after a failure");
     private static final Metric CORDONED = directory(
             "CordonedLogDirectoryCount", "Cordoned log directories, which accept no new replicas");
+    private static final Metric IS_CORDONED = directory("LogDirectoryCordoned", "1 if the log directory is cordoned");
 
     private static Metric directory(String name, String help) {
         return Metric.gauge("kafka.log", "LogManager", name, help);
@@ -35,7 +41,7 @@ record BrokerVitals(
 
     private record OfLoop(
             List<PartitionFigures> partitions, ConnectionFigures connections, GroupFigures groups,
-            Consumer<Readings> tier) {}
+            Consumer<Readings> tier, FollowerFigures followers, CleanerFigures cleaner) {}
 
     void tell(Readings to) {
         var asked = new ArrayList<Asked<OfLoop>>();
@@ -43,7 +49,8 @@ record BrokerVitals(
             Shard shard = loop.shard();
             ClientConnections of = loop.connections();
             asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
-                    loop.local().groups().figures(), loop.tierFigures())));
+                    loop.local().groups().figures(), loop.tierFigures(), loop.followerFigures(),
+                    loop.cleanerFigures())));
             shard.traffic().tell(to);
             shard.waits().tell(to);
             of.meters().tell(to);
@@ -53,6 +60,8 @@ record BrokerVitals(
         for (Consumer<Readings> each : shared) each.accept(to);
         clients.tell(to, loops.getFirst().shard().clock().nowNanos());
         PartitionFigures.tellNone(to);
+        var followers = new ArrayList<FollowerFigures>();
+        var cleaners = new ArrayList<CleanerFigures>();
         for (Asked<OfLoop> each : asked) {
             OfLoop known = each.await();
             if (known == null) continue;
@@ -60,7 +69,41 @@ record BrokerVitals(
             known.groups.tell(to);
             known.tier.accept(to);
             for (PartitionFigures partition : known.partitions) partition.tell(to);
+            followers.add(known.followers);
+            if (known.cleaner != null) cleaners.add(known.cleaner);
         }
+        FollowerFigures.tell(followers, followers.size() == loops.size(), to);
+        if (cleaners.size() == loops.size()) {
+            CleanerFigures.tell(cleaners, dirs.all().stream().map(LogDir::path).toList(), to);
+        }
+    }
+
+    /// Returns the background work that keeps failing. Clients are still served, so the node counts as healthy.
+    List<LastingFailure> backgroundFailures(int node) {
+        record Work(String uploadFailure, CleanerFigures cleaner) {}
+        var asked = new ArrayList<Asked<Work>>();
+        for (BrokerLoop loop : loops) asked.add(ask(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures())));
+        String uploadFailure = null;
+        var uncleanable = new TreeSet<String>();
+        for (Asked<Work> each : asked) {
+            Work work = each.await();
+            if (work == null) continue;
+            if (work.uploadFailure != null) uploadFailure = work.uploadFailure;
+            if (work.cleaner != null) work.cleaner.uncleanable().forEach(log -> uncleanable.add(log.partition()));
+        }
+        var found = new ArrayList<LastingFailure>();
+        if (uploadFailure != null) {
+            found.add(new LastingFailure(LastingFailure.Kind.UPLOADS_FAIL, "",
+                    "Node " + node + " cannot upload to remote storage", "Segments stay on the local disk until"
+                    + " they are uploaded. The last error was: " + uploadFailure));
+        }
+        if (!uncleanable.isEmpty()) {
+            found.add(new LastingFailure(LastingFailure.Kind.COMPACTION_STOPPED, "",
+                    "Node " + node + " has stopped compacting " + uncleanable.first()
+                    + (uncleanable.size() > 1 ? " and " + (uncleanable.size() - 1) + " more" : ""),
+                    "The node's log has the cause. Remove the cause and restart the node."));
+        }
+        return found;
     }
 
     /// Tells only what is counted of records and requests.
@@ -101,6 +144,7 @@ record BrokerVitals(
             to.value(DIRECTORY, isOffline, "logDirectory", each.path());
             to.value(DIRECTORIES, isOffline);
             to.value(CORDONED, dirs.isCordoned(each));
+            to.value(IS_CORDONED, dirs.isCordoned(each), "logDirectory", each.path());
         }
     }
 

@@ -31,7 +31,8 @@ record NodeCentre(
 
     @Override
     public QuorumFigures quorum() {
-        return QuorumFigures.of(log, settings.nodeId(), feed.appliedOffset());
+        return QuorumFigures.of(log, settings.nodeId(), feed.appliedOffset(),
+                (clock.nowNanos() - metadata.heardNanos()) / 1_000_000);
     }
 
     @Override

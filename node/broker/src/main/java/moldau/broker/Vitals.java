@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -11,7 +12,9 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
+import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.ClusterFigures;
+import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
@@ -155,6 +158,44 @@ public final class Vitals {
 
     /// What is wrong with this node, in words; empty if it is well.
     public List<String> ailments() {
+        Asked<List<RefusedTopics.Refusal>> refused = refusedTopics();
+        List<String> found = ownAilments();
+        for (var each : Objects.requireNonNullElse(refused.await(), List.<RefusedTopics.Refusal>of())) {
+            if (each.isInternal()) found.add(each.text());
+        }
+        return found;
+    }
+
+    private Asked<List<RefusedTopics.Refusal>> refusedTopics() {
+        return ask(() -> broker == null ? List.of() : broker.refusedTopics().current(centre.image()));
+    }
+
+    /// Returns all that keeps failing on this node, whether or not it makes the node unhealthy.
+    ///
+    /// @param node the id of this node
+    public List<LastingFailure> lastingFailures(int node) {
+        Asked<List<RefusedTopics.Refusal>> refused = refusedTopics();
+        var found = new ArrayList<LastingFailure>();
+        List<String> ailments = ownAilments();
+        if (!ailments.isEmpty()) {
+            found.add(new LastingFailure(LastingFailure.Kind.NODE_UNHEALTHY, "", "Node " + node + " is unhealthy",
+                    "Its health check fails: " + String.join("; ", ailments) + "."));
+        }
+        for (var each : Objects.requireNonNullElse(refused.await(), List.<RefusedTopics.Refusal>of())) {
+            found.add(new LastingFailure(LastingFailure.Kind.TOPIC_NOT_CREATED, each.isInternal() ? each.topic() : "",
+                    "Topic " + each.topic() + " cannot be created", each.advice()));
+        }
+        if (broker != null) found.addAll(broker.backgroundFailures(node));
+        return found;
+    }
+
+    /// Returns what this node knows of the quorum without asking another node, or null if its event loop is stuck. A
+    /// leader from which nothing has been heard for long counts as none.
+    public QuorumFigures quorum() {
+        return ask(() -> centre.silenceMs() > 0 ? centre.quorum().withoutLeader() : centre.quorum()).await();
+    }
+
+    private List<String> ownAilments() {
         var found = new ArrayList<String>();
         var silence = ask(centre::silenceMs);
         if (broker != null) found.addAll(broker.ailments());

@@ -105,7 +105,7 @@ final class ShareScreens {
     private static DescribeShareGroupOffsetsResponse.Topic hidden(DescribeShareGroupOffsetsResponse.Topic topic) {
         return new DescribeShareGroupOffsetsResponse.Topic(topic.topicName(), Uuid.ZERO, topic.partitions().stream()
                 .map(row -> new DescribeShareGroupOffsetsResponse.Partition(row.partitionIndex(), -1, 0, -1,
-                        TOPIC_REFUSED, null))
+                        TOPIC_REFUSED, null, 0))
                 .toList());
     }
 

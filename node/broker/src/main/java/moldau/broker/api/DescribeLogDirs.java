@@ -37,7 +37,8 @@ final class DescribeLogDirs implements Handler {
     /// The size of one replica.
     ///
     /// @param lag offsets that a copy on its way here does not have yet
-    private record Size(String topic, int partition, long bytes, long lag, boolean isFuture) {}
+    /// @param remoteBytes what a leader has only in remote storage
+    private record Size(String topic, int partition, long bytes, long lag, boolean isFuture, long remoteBytes) {}
 
     private record Found(Map<LogDir, List<Size>> sizes) {}
 
@@ -76,11 +77,12 @@ final class DescribeLogDirs implements Handler {
             boolean asked = wanted == null || wanted.getOrDefault(topic, Set.of()).contains(index);
             if (!asked || each.isGone()) continue;
             sizes.computeIfAbsent(each.directory(), _ -> new ArrayList<>())
-                    .add(new Size(topic, index, each.log().sizeBytes(), 0, false));
+                    .add(new Size(topic, index, each.log().sizeBytes(), 0, false,
+                            each.isLeader() ? each.tier().remoteOnlyBytes() : 0));
             Log copy = each.copy();
             if (copy == null) continue;
             sizes.computeIfAbsent(each.copyDirectory(), _ -> new ArrayList<>()).add(new Size(topic, index,
-                    copy.sizeBytes(), each.log().endOffset() - copy.endOffset(), true));
+                    copy.sizeBytes(), each.log().endOffset() - copy.endOffset(), true, 0));
         }
         return sizes;
     }
@@ -105,7 +107,7 @@ final class DescribeLogDirs implements Handler {
             for (Size size : found.sizes().getOrDefault(dir, List.of())) {
                 topics.computeIfAbsent(size.topic(), _ -> new ArrayList<>()).add(
                         new DescribeLogDirsResponse.Partition(
-                                size.partition(), size.bytes(), size.lag(), size.isFuture()));
+                                size.partition(), size.bytes(), size.lag(), size.isFuture(), size.remoteBytes()));
             }
         }
         var rows = new ArrayList<DescribeLogDirsResponse.Topic>();

@@ -109,8 +109,8 @@ final class ShareGroupOffsets {
     }
 
     private static DescribeShareGroupOffsetsResponse.Partition row(SharePartitionKey key, StateAnswer it, long end) {
-        return new DescribeShareGroupOffsetsResponse.Partition(
-                key.partition(), it.progress().start(), it.leaderEpoch(), it.progress().lag(end), it.error(), it.why());
+        return new DescribeShareGroupOffsetsResponse.Partition(key.partition(), it.progress().start(),
+                it.leaderEpoch(), it.progress().lag(end), it.error(), it.why(), it.redeliveries());
     }
 
     void alter(Request request, Responder responder) {

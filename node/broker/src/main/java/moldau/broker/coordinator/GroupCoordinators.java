@@ -78,10 +78,23 @@ public final class GroupCoordinators implements Component {
 
     public GroupFigures figures() {
         var groups = new ArrayList<ListGroupsResponse.Group>();
+        long offsets = 0;
+        int active = 0;
+        int loading = 0;
+        int failed = 0;
         for (var each : coordinators.all()) {
-            if (each.isActive()) groups.addAll(each.machine().listGroups(ListGroupsRequest.DEFAULT).answer().groups());
+            if (each.isActive()) {
+                groups.addAll(each.machine().listGroups(ListGroupsRequest.DEFAULT).answer().groups());
+                offsets += each.machine().offsetCount();
+                active++;
+            } else if (each.hasFailed()) {
+                failed++;
+            } else {
+                loading++;
+            }
         }
-        return new GroupFigures(groups, formerAssignments + assignments());
+        return new GroupFigures(groups, formerAssignments + assignments(), offsets,
+                new GroupFigures.Partitions(active, loading, failed));
     }
 
     /// Consumer groups look at topics that changed, and committed offsets of deleted topics go with

@@ -26,6 +26,7 @@ final class Hosted<R, M extends Machine<R>> {
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
     private boolean ended;
+    private boolean hasFailed;
     private Task afterCommit = () -> {};
 
     /// Hears what could not be loaded.
@@ -59,6 +60,11 @@ final class Hosted<R, M extends Machine<R>> {
         return runtime.isActive();
     }
 
+    /// Whether the partition could not be loaded.
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
     /// Whether we lead the partition no more, or in another epoch.
     boolean isEnded() {
         return ended;
@@ -89,6 +95,7 @@ final class Hosted<R, M extends Machine<R>> {
     private void loaded(RuntimeException failure) {
         if (ended) return;
         if (failure != null) {
+            hasFailed = true;
             complaints.cannotLoad(partition, failure);
             runtime.fail(Refusal.NOT_LEADER);
             return;

@@ -19,6 +19,8 @@ public final class ClusterFigures {
     private static final Metric OFFLINE = gauge("OfflinePartitionsCount", "Partitions without a leader");
     private static final Metric UNBALANCED = gauge(
             "PreferredReplicaImbalanceCount", "Partitions whose leader is not the preferred replica");
+    private static final Metric REGISTRATION = gauge(
+            "BrokerRegistrationState", "State of a broker: 10 fenced, 20 in controlled shutdown, 30 active");
 
     private ClusterFigures() {}
 
@@ -35,6 +37,7 @@ public final class ClusterFigures {
             if (each.fenced()) fenced++;
             else if (each.stopping()) leaving++;
             else active++;
+            to.value(REGISTRATION, each.fenced() ? 10 : each.stopping() ? 20 : 30, "broker", entry.getKey().toString());
         }
         int offline = 0;
         int unbalanced = 0;

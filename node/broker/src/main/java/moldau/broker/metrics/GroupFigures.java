@@ -1,6 +1,9 @@
 package moldau.broker.metrics;
 
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.wire.message.ListGroupsResponse;
@@ -8,7 +11,9 @@ import moldau.wire.message.ListGroupsResponse;
 /// The groups that one loop coordinates, at one moment.
 ///
 /// @param streamsAssignments how often it has given out the tasks of a streams group
-public record GroupFigures(List<ListGroupsResponse.Group> groups, long streamsAssignments) {
+/// @param offsets the committed offsets of all groups
+public record GroupFigures(
+        List<ListGroupsResponse.Group> groups, long streamsAssignments, long offsets, Partitions partitions) {
     private static final String SERVER = "kafka.server";
     private static final String TYPE = "group-coordinator-metrics";
     private static final String STREAMS = "streams";
@@ -21,13 +26,53 @@ public record GroupFigures(List<ListGroupsResponse.Group> groups, long streamsAs
             SERVER, TYPE, "streams-group-count", "Streams groups that this broker coordinates");
     private static final Metric REBALANCES = Metric.total(
             SERVER, TYPE, "streams-group-rebalance-count", "Rebalances of streams groups");
+    private static final Metric CONSUMER_GROUPS = Metric.attribute(
+            SERVER, TYPE, "consumer-group-count", "Groups with the consumer protocol that this broker coordinates");
+    private static final Metric SHARE_GROUPS = Metric.attribute(
+            SERVER, TYPE, "share-group-count", "Share groups that this broker coordinates");
+    private static final Metric PARTITIONS = Metric.attribute(
+            SERVER, TYPE, "num-partitions", "Partitions of __consumer_offsets that this broker leads");
+    private static final Metric OFFSETS = manager("NumOffsets", "Committed offsets that this broker keeps");
+    private static final Metric CLASSIC_GROUPS = manager("NumGroups", "Classic groups that this broker coordinates");
+    private static final SortedMap<String, Metric> CLASSIC_STATES = new TreeMap<>(Map.of(
+            "Empty", manager("NumGroupsEmpty", "Classic groups without members"),
+            "PreparingRebalance", manager("NumGroupsPreparingRebalance", "Classic groups that wait for members"),
+            "CompletingRebalance", manager("NumGroupsCompletingRebalance",
+                    "Classic groups that wait for their assignment"),
+            "Stable", manager("NumGroupsStable", "Classic groups that are stable"),
+            "Dead", manager("NumGroupsDead", "Classic groups that are being deleted")));
+
+    /// The partitions of `__consumer_offsets`, by the state of their coordinator.
+    public record Partitions(int active, int loading, int failed) {}
+
+    private static Metric manager(String name, String help) {
+        return Metric.gauge("kafka.coordinator.group", "GroupMetadataManager", name, help);
+    }
 
     public void tell(Readings to) {
+        for (String each : List.of("Empty", "Assigning", "Reconciling", "Stable")) {
+            to.value(CONSUMER_GROUPS, 0, "state", each);
+        }
+        for (String each : List.of("Empty", "Stable")) to.value(SHARE_GROUPS, 0, "state", each);
+        to.value(CLASSIC_GROUPS, 0);
+        for (Metric each : CLASSIC_STATES.values()) to.value(each, 0);
+        to.value(OFFSETS, offsets);
+        to.value(PARTITIONS, partitions.active, "state", "active");
+        to.value(PARTITIONS, partitions.loading, "state", "loading");
+        to.value(PARTITIONS, partitions.failed, "state", "failed");
         for (String each : PROTOCOLS) to.value(GROUPS, 0, "protocol", each);
         for (String each : STATES) to.value(STREAMS_GROUPS, 0, "state", each);
         for (ListGroupsResponse.Group each : groups) {
             to.value(GROUPS, 1, "protocol", each.groupType());
-            if (each.groupType().equals(STREAMS)) to.value(STREAMS_GROUPS, 1, "state", each.groupState());
+            switch (each.groupType()) {
+                case STREAMS -> to.value(STREAMS_GROUPS, 1, "state", each.groupState());
+                case "consumer" -> to.value(CONSUMER_GROUPS, 1, "state", each.groupState());
+                case "share" -> to.value(SHARE_GROUPS, 1, "state", each.groupState());
+                default -> {
+                    to.value(CLASSIC_GROUPS, 1);
+                    if (CLASSIC_STATES.get(each.groupState()) instanceof Metric state) to.value(state, 1);
+                }
+            }
         }
         to.value(REBALANCES, streamsAssignments);
     }

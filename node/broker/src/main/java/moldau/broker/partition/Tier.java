@@ -29,6 +29,11 @@ public interface Tier {
         return 0;
     }
 
+    /// The size of the records that are only in remote storage; -1 while that is not known.
+    default long remoteOnlyBytes() {
+        return 0;
+    }
+
     /// Finds where a follower can begin whose leader has `offset` in the tier only.
     ///
     /// @param epoch of that offset at the leader

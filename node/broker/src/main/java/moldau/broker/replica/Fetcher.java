@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Clock;
 import moldau.base.Loop;
+import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Partition;
 import moldau.replication.isr.Cut;
 import moldau.state.cluster.PartitionImage;
@@ -139,6 +140,21 @@ final class Fetcher {
                 all.assigned().later(partition.truncateFully(offset));
         }
         all.assigned().wasCut(partition);
+    }
+
+    /// Adds the lag of each partition for which the leader has responded.
+    ///
+    /// @return how many partitions keep failing
+    int measure(List<FollowerFigures.Lag> lags) {
+        int failed = 0;
+        for (Followed each : followed) {
+            if (!each.isCurrent()) continue;
+            if (hindrance.isLasting() || each.hindrance.isLasting()) failed++;
+            if (each.leaderHighWatermark < 0) continue;
+            lags.add(new FollowerFigures.Lag(each.partition.name().topic(), each.partition.name().partition(),
+                    Math.max(0, each.leaderHighWatermark - each.endOffset())));
+        }
+        return failed;
     }
 
     /// The leader answers.

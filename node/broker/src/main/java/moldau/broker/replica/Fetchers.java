@@ -1,11 +1,13 @@
 package moldau.broker.replica;
 
+import java.util.ArrayList;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import moldau.base.Endpoint;
 import moldau.base.Network;
+import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -27,6 +29,9 @@ public final class Fetchers implements Component {
     private int count;
     private boolean stopped;
     private BooleanSupplier beginsAtTierEnd = () -> false;
+    /// Fetch requests sent, and bytes of records received, since the start.
+    long requests;
+    long bytes;
 
     /// This broker, as leaders know it.
     ///
@@ -84,6 +89,15 @@ public final class Fetchers implements Component {
             for (Fetcher each : of) if (each != null) each.close();
         }
         byLeader.clear();
+    }
+
+    public FollowerFigures figures() {
+        var lags = new ArrayList<FollowerFigures.Lag>();
+        int failed = 0;
+        for (Fetcher[] of : byLeader.values()) {
+            for (Fetcher each : of) if (each != null) failed += each.measure(lags);
+        }
+        return new FollowerFigures(way.clientId(), lags, failed, requests, bytes);
     }
 
     /// Copies nothing any more.

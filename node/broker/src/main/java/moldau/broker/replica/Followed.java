@@ -19,6 +19,8 @@ final class Followed extends FetchSession.Member implements Copy {
     boolean isThrottled;
     final Hindrance hindrance = new Hindrance();
     final AnnouncedStart announced;
+    /// As the leader last reported it; -1 before its first response.
+    long leaderHighWatermark = -1;
 
     // What the leader heard last.
     long fetchOffset = -1;

@@ -24,6 +24,11 @@ final class Hindrance {
                 what, leader, (nowMs - sinceMs) / 1000, why);
     }
 
+    /// Whether it has lasted long enough to be logged.
+    boolean isLasting() {
+        return toldMs >= 0;
+    }
+
     void isOver(Object what, int leader) {
         if (toldMs >= 0) LOG.info("{} is being replicated from broker {} again", what, leader);
         sinceMs = -1;

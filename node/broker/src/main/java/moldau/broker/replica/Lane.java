@@ -49,6 +49,7 @@ final class Lane {
     void ask(Endpoint at, List<Followed> ready) {
         assert !isBusy();
         asked = ready;
+        all.requests++;
         CopyRules rules = all.rules();
         FetchRequest request = FetchRequest.DEFAULT
                 .withReplicaState(new FetchRequest.ReplicaState(
@@ -126,6 +127,7 @@ final class Lane {
     }
 
     private void taken(Followed of, FetchResponse.Partition row) {
+        if (row.highWatermark() >= 0) of.leaderHighWatermark = row.highWatermark();
         if (of.endOffset() != of.fetchOffset || !of.following.mayFetch(Long.MAX_VALUE)) return;
         try {
             switch (row.errorCode()) {
@@ -153,6 +155,7 @@ final class Lane {
             fetched(of);
             return;
         }
+        all.bytes += records.remaining();
         if (of.isThrottled) {
             all.shard().throttles().following().charge(records.remaining());
         } else if (of.partition.isFollowingThrottled()) {

@@ -72,7 +72,7 @@ public final class ShareStateMessages {
                     .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
                             row.leaderEpoch(),
                             new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of()),
-                            StateAnswer.NO_BITMAPS));
+                            StateAnswer.NO_BITMAPS, row.redeliveries()));
             case null, default -> Stream.empty();
         };
         try {
@@ -164,7 +164,7 @@ public final class ShareStateMessages {
 
     private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it) {
         return new ReadShareGroupStateSummaryResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
-                it.leaderEpoch(), it.progress().start(), it.progress().finished());
+                it.leaderEpoch(), it.progress().start(), it.progress().finished(), it.redeliveries());
     }
 
     private static SharePartitionKey key(String group, Uuid topicId, int partition) {

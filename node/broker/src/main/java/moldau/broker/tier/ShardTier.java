@@ -127,6 +127,11 @@ public final class ShardTier implements Component {
         return isStopped;
     }
 
+    /// Returns why uploads to remote storage fail, or null if they do not.
+    public String uploadFailure() {
+        return steps.uploadFailure();
+    }
+
     /// @return tells the figures of this moment, on any thread
     public Consumer<Readings> figures() {
         var holdings = new ArrayList<TierMeters.Holdings>();

@@ -200,6 +200,20 @@ final class TieredPartition implements Tier {
         });
     }
 
+    @Override
+    public long remoteOnlyBytes() {
+        Log log = partition.log();
+        if (log.earliestOffset() >= log.startOffset()) return 0;
+        TierMap known = map();
+        if (known == null) return -1;
+        long bytes = 0;
+        for (TierMap.Piece each : known.from(log.earliestOffset())) {
+            if (each.from() >= log.startOffset()) break;
+            bytes += new TierMap.Piece(each.from(), Math.min(each.to(), log.startOffset()), each.segment()).bytes();
+        }
+        return bytes;
+    }
+
     /// @return null unless we lead and know the catalog
     TierMeters.Holdings holdings() {
         if (!partition.isLeader() || map() == null) return null;

@@ -1,5 +1,6 @@
 package moldau.broker.upkeep;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.function.Supplier;
 import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -15,6 +17,8 @@ import moldau.log.Cleaning;
 import moldau.log.Log;
 import moldau.log.Logs;
 import moldau.log.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Compacts the logs of one shard, one at a time, on `Work`: at once, or piece by piece where
 /// `log.cleaner.io.max.bytes.per.second` asks for pauses.
@@ -22,6 +26,7 @@ import moldau.log.TopicPartition;
 /// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
 /// costs only work. A log whose records cannot be read, or do not fit, is not compacted any more in this life.
 public final class Compactor {
+    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final int PIECES_PER_SECOND = 4;
 
@@ -32,6 +37,10 @@ public final class Compactor {
     private final Supplier<CleanerSlots.Rules> rules;
     private final Set<Partition> unreadable = new HashSet<>();
     private boolean underWay;
+    private double dirtiestRatio;
+    private long checkedMs;
+    private long beganMs;
+    private long tookMs;
 
     /// @param cleaners shared by all shards
     /// @param rules as of now
@@ -43,6 +52,7 @@ public final class Compactor {
         this.notes = notes;
         this.cleaners = cleaners;
         this.rules = rules;
+        this.checkedMs = shard.clock().nowMs();
     }
 
     /// Begins with the dirtiest log, so that none waits for ever. On the shard's loop.
@@ -58,6 +68,7 @@ public final class Compactor {
         unreadable.removeIf(Partition::isGone);
         Partition dirtiest = dirtiest();
         Cleaning cleaning = null;
+        beganMs = shard.clock().nowMs();
         try {
             if (dirtiest != null) cleaning = dirtiest.log().cleaning(rules.get().limits(), shard.wallMs());
         } catch (DiskFault fault) {
@@ -106,7 +117,25 @@ public final class Compactor {
             most = ratio;
             dirtiest = each;
         }
+        dirtiestRatio = most;
+        checkedMs = shard.clock().nowMs();
         return dirtiest;
+    }
+
+    /// On the shard's loop.
+    public CleanerFigures figures() {
+        var stopped = new ArrayList<CleanerFigures.Uncleanable>();
+        for (Partition each : unreadable) {
+            if (each.isGone()) continue;
+            stopped.add(new CleanerFigures.Uncleanable(each.name().topic() + "-" + each.name().partition(),
+                    each.directory().path(), each.log().sizeBytes()));
+        }
+        return new CleanerFigures(dirtiestRatio, tookMs, shard.clock().nowMs() - checkedMs, stopped);
+    }
+
+    private void giveUp(Partition partition, String why) {
+        unreadable.add(partition);
+        LOG.error("{} is not compacted again until this broker restarts, so it keeps growing: {}", partition, why);
     }
 
     private double dirtRatio(Partition of) {
@@ -137,11 +166,12 @@ public final class Compactor {
 
     private void done(Partition partition, Cleaning cleaning, RuntimeException failure) {
         if (partition.isGone()) return;
+        tookMs = shard.clock().nowMs() - beganMs;
         switch (failure) {
             case null -> swap(partition, cleaning);
-            case Malformed _ -> unreadable.add(partition);
+            case Malformed malformed -> giveUp(partition, malformed.getMessage());
             case DiskFault fault when fault.kind() == DiskFault.Kind.ROTTEN -> {
-                unreadable.add(partition);
+                giveUp(partition, fault.getMessage());
                 shard.broken(partition, fault);
             }
             case DiskFault fault when fault.kind() == DiskFault.Kind.FULL
@@ -153,7 +183,9 @@ public final class Compactor {
     private void swap(Partition partition, Cleaning cleaning) {
         Log log = partition.log();
         // A batch of more keys than there is room for would be tried for ever.
-        if (cleaning.cleanedUpTo() <= log.cleanEnd()) unreadable.add(partition);
+        if (cleaning.cleanedUpTo() <= log.cleanEnd()) {
+            giveUp(partition, "a batch has more keys than fit into log.cleaner.dedupe.buffer.size");
+        }
         try {
             assigned.later(log.cleaned(cleaning));
         } catch (DiskFault fault) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import moldau.broker.metrics.LastingFailure;
 import moldau.broker.share.QueueRoom.Shortage;
 import moldau.console.api.GroupSurvey;
 import moldau.console.api.Warning;
@@ -50,6 +51,12 @@ final class Findings {
         this.diskMs = diskHours * HOUR_MS;
     }
 
+    /// Returns the warning for a failure that the node itself has recognized.
+    Warning of(LastingFailure failure) {
+        return warning(WarningRule.valueOf(failure.kind().name()), failure.subject(), node, failure.title(),
+                failure.detail());
+    }
+
     /// @param open ids of the warnings that have begun
     Verdict of(Observation seen, Set<String> open) {
         var found = new ArrayList<Warning>();
@@ -75,6 +82,7 @@ final class Findings {
                     || !seen.groups().isWhole() && !named.contains(each.subject());
             case DISK_FILLS -> unmeasured.contains(each.id());
             case CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
+            case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED -> false;
         });
     }
 

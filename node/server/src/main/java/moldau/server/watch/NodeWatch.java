@@ -18,6 +18,7 @@ import moldau.broker.Node;
 import moldau.broker.Vitals;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.metrics.LastingFailure;
 import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Warning;
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
     private static final Duration CLOSING = Duration.ofSeconds(1);
+    /// Alertmanager resolves an alert that is not repeated, by default after five minutes.
+    private static final long REPEAT_MS = 60_000;
 
     private static final Metric OPEN = Metric.attribute(
             "moldau", "", "warnings_open", "Active warnings of this node, by type");
@@ -58,12 +61,15 @@ public final class NodeWatch implements AutoCloseable {
     private final Sampler sampler;
     private final Findings findings;
     private final List<NoticePost> posts = new ArrayList<>();
+    /// Null unless the webhook is Alertmanager's API.
+    private final NoticePost alertmanager;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("watch").unstarted(this::watch);
     /// Null before the first look, so that a start waits for no file.
     private OpenWarnings warnings;
     private Set<String> savedIds;
     private boolean isDiskRefusing;
+    private long repeatedMs;
     private volatile Seen seen;
 
     /// @param connection by which the node comes to its own cluster; gives null until it is ready
@@ -78,7 +84,8 @@ public final class NodeWatch implements AutoCloseable {
         this.lookout = new Lookout(node.settings(), cluster);
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
-        if (settings.url() != null) posts.add(NoticePost.to(settings.url()));
+        this.alertmanager = settings.isForAlertmanager() ? NoticePost.to(settings.url()) : null;
+        if (settings.url() != null && alertmanager == null) posts.add(NoticePost.to(settings.url()));
         if (!settings.topic().isEmpty()
                 && node.settings().isBroker()) posts.add(NoticePost.to(cluster, settings.topic()));
     }
@@ -95,7 +102,7 @@ public final class NodeWatch implements AutoCloseable {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
                 || !all.get(BrokerSettings.MOLDAU_METRICS_LISTENERS).isEmpty();
-        if (isAsked || !posts.isEmpty()) thread.start();
+        if (isAsked || !posts.isEmpty() || alertmanager != null) thread.start();
         return this;
     }
 
@@ -145,14 +152,25 @@ public final class NodeWatch implements AutoCloseable {
     private void warn(Observation found) {
         if (warnings == null) warnings = new OpenWarnings(id, file.read(), found.atMs());
         Findings.Verdict verdict = findings.of(found, warnings.openIds());
+        for (LastingFailure each : node.vitals().lastingFailures(id)) verdict.found().add(findings.of(each));
         verdict.found().removeIf(settings::isOff);
         for (Notice each : warnings.next(verdict, found.speaker(), found.atMs())) {
             if (each.isEnd()) LOG.info("{}", Printable.escape(each.text()));
             else LOG.warn("{}", Printable.escape(each.text()));
             for (NoticePost post : posts) post.send(each.warning().id(), each.json(node.clusterId(), id));
+            if (alertmanager != null) alertmanager.send(each.warning().id(), each.alert(node.clusterId()));
         }
         seen = new Seen(found.atMs(), warnings.holding(), warnings.open().stream().filter(warnings::isOurs).toList(),
                 found.disks().stream().filter(each -> each.node() == id).toList());
+        if (alertmanager != null) repeatAlerts(found.atMs());
+    }
+
+    private void repeatAlerts(long nowMs) {
+        if (Math.abs(nowMs - repeatedMs) < REPEAT_MS || !alertmanager.isIdle()) return;
+        repeatedMs = nowMs;
+        for (Warning each : seen.ours) {
+            alertmanager.send(each.id(), new Notice(each, false, nowMs).alert(node.clusterId()));
+        }
     }
 
     /// Null before the first look, and where a disk that hangs holds up the next.
@@ -185,6 +203,7 @@ public final class NodeWatch implements AutoCloseable {
     public void close() {
         closed.countDown();
         posts.forEach(NoticePost::close);
+        if (alertmanager != null) alertmanager.close();
         cluster.close();
         try {
             if (thread.isAlive()) thread.join(CLOSING);

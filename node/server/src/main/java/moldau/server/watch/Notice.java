@@ -22,6 +22,31 @@ record Notice(Warning warning, boolean isEnd, long atMs) {
                 .replace("@", "@\u200b").replace("](", "]\u200b(");
     }
 
+    /// The body for Alertmanager's API. The labels identify the alert, so they do not depend on which node sends it.
+    byte[] alert(String cluster) {
+        var bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), bytes)) {
+            json.writeStartArray();
+            json.writeStartObject();
+            json.writeObjectPropertyStart("labels");
+            json.writeStringProperty("alertname", warning.rule());
+            json.writeStringProperty("severity", WarningRule.of(warning.rule()).isCritical() ? "critical" : "warning");
+            json.writeStringProperty("cluster", cluster);
+            if (!warning.subject().isEmpty()) json.writeStringProperty("subject", warning.subject());
+            if (warning.node() != Warning.CLUSTER) json.writeStringProperty("node", Integer.toString(warning.node()));
+            json.writeEndObject();
+            json.writeObjectPropertyStart("annotations");
+            json.writeStringProperty("summary", warning.title());
+            json.writeStringProperty("description", warning.detail());
+            json.writeEndObject();
+            json.writeStringProperty("startsAt", Instant.ofEpochMilli(Math.min(warning.sinceMs(), atMs)).toString());
+            if (isEnd) json.writeStringProperty("endsAt", Instant.ofEpochMilli(atMs).toString());
+            json.writeEndObject();
+            json.writeEndArray();
+        }
+        return bytes.toByteArray();
+    }
+
     /// As it is sent. Chats show `text`, and pass over the rest.
     byte[] json(String cluster, int sender) {
         var bytes = new ByteArrayOutputStream();

@@ -92,6 +92,11 @@ final class NoticePost implements AutoCloseable {
         cluster.producer().send(Event.of(topic, letter.id.getBytes(StandardCharsets.UTF_8), letter.json)).get();
     }
 
+    /// Whether all earlier notices are delivered or on their way.
+    boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
     void send(String id, byte[] json) {
         while (!waiting.offer(new Letter(id, json))) {
             if (waiting.poll() != null) LOG.warn(

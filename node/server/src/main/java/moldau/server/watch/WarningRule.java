@@ -4,9 +4,13 @@ import java.util.Locale;
 
 /// What a node warns of, the gravest first. [Findings] has the conditions.
 enum WarningRule {
+    NODE_UNHEALTHY(5_000),
     DISK_FILLS(0),
+    TOPIC_NOT_CREATED(5_000),
     RETENTION_OVERTAKES(60_000),
     REPLICAS_MISSING(60_000),
+    UPLOADS_FAIL(60_000),
+    COMPACTION_STOPPED(0),
     CERTIFICATE_ENDS(0),
     QUEUE_AT_LIMIT(60_000),
     GROUP_FALLS_BEHIND(60_000);
@@ -20,6 +24,11 @@ enum WarningRule {
     /// For how long its condition holds before a warning begins. A restart of a broker or a reader takes less.
     long holdMs() {
         return holdMs;
+    }
+
+    /// Whether clients fail, or records are about to be lost.
+    boolean isCritical() {
+        return compareTo(RETENTION_OVERTAKES) <= 0;
     }
 
     /// As settings, metrics and messages name it: `disk-fills`.

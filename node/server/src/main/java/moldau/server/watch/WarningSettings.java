@@ -50,6 +50,11 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
                 MOLDAU_WARNINGS_URL.key() + " must be an HTTP or HTTPS URL, such as https://chat.example/hooks/abc");
     }
 
+    /// Whether the URL is Alertmanager's API, which accepts only its own format.
+    boolean isForAlertmanager() {
+        return url != null && url.getPath().matches(".*/api/v2/alerts/?");
+    }
+
     boolean isOff(Warning warning) {
         String whole = warning.rule() + ":" + warning.subject();
         return off.stream().anyMatch(each -> each.equals(warning.rule()) || each.equals(whole)

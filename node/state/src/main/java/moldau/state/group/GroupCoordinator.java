@@ -236,6 +236,10 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         return streamsAssignments.count();
     }
 
+    public long offsetCount() {
+        return offsets.count();
+    }
+
     /// The decisions on members of share groups.
     public ShareMembers shareMembers() {
         return shareMembers;

@@ -112,6 +112,15 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
         return (long) StateBatch.HEAP_BYTES * batches.size() + bitmap.heapBytes();
     }
 
+    /// How many records were released, or lost their lock, and are not finished yet.
+    public long redeliveries() {
+        long count = 0;
+        for (StateBatch each : batches) {
+            if (each.state() == DeliveryState.AVAILABLE && each.deliveries() > 0) count += each.size();
+        }
+        return count;
+    }
+
     /// How many records before `endOffset` are not finished; [#UNKNOWN] if that cannot be said.
     public long lag(long endOffset) {
         return start < 0 || finished < 0 || endOffset < 0 ? UNKNOWN : Math.max(0, endOffset - start - finished);

@@ -8,18 +8,24 @@ import moldau.wire.Errors;
 /// @param progress as it is stored, for those who read or summarize
 /// @param roomBytes for a leader that reads or writes: up to which size it may let the bitmap of its finished
 ///     records grow; [#NO_BITMAPS] if the coordinator keeps none
-public record StateAnswer(
-        short error, String why, int stateEpoch, int leaderEpoch, ShareProgress progress, int roomBytes) {
+/// @param redeliveries see [ShareProgress#redeliveries]. A summary from another broker has this count, and no batches
+public record StateAnswer(short error, String why, int stateEpoch, int leaderEpoch, ShareProgress progress,
+        int roomBytes, long redeliveries) {
     /// The coordinator is Apache Kafka's, or that of an older version. It keeps each finished range as a batch.
     public static final int NO_BITMAPS = 0;
     public static final StateAnswer DONE = refusal(Errors.NONE, null);
+
+    public StateAnswer(
+            short error, String why, int stateEpoch, int leaderEpoch, ShareProgress progress, int roomBytes) {
+        this(error, why, stateEpoch, leaderEpoch, progress, roomBytes, progress.redeliveries());
+    }
 
     public static StateAnswer refusal(short error, String why) {
         return new StateAnswer(error, why, 0, 0, ShareProgress.NONE, NO_BITMAPS);
     }
 
     public StateAnswer withRoomBytes(int room) {
-        return new StateAnswer(error, why, stateEpoch, leaderEpoch, progress, room);
+        return new StateAnswer(error, why, stateEpoch, leaderEpoch, progress, room, redeliveries);
     }
 
     public boolean isRefusal() {

@@ -24,6 +24,14 @@ final class AlertRules {
                     "The disk of {{ $labels.subject }} is full, or will be soon."),
             critical("GroupAboutToLoseRecords", 0, warned("retention-overtakes"),
                     "Retention will delete records that group {{ $labels.subject }} has not consumed."),
+            critical("NodeUnhealthy", 0, warned("node-unhealthy"),
+                    "The node's health check fails. The node's log says why."),
+            critical("TopicNotCreated", 0, warned("topic-not-created"),
+                    "A topic that clients wait for cannot be created. The node's log says why."),
+            warning("UploadsFail", 0, warned("uploads-fail"),
+                    "Uploads to remote storage fail, so the local disk fills. The node's log says why."),
+            warning("CompactionStopped", 0, warned("compaction-stopped"),
+                    "A partition is no longer compacted. The node's log says why."),
             warning("CertificateEnds", 0, warned("certificate-ends"),
                     "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."),
             warning("QueueAtLimit", 0, warned("queue-at-limit"),
@@ -51,7 +59,7 @@ final class AlertRules {
 
     /// Without the instance, so that it stays one alert when another node tells it.
     private static String warned(String rule) {
-        boolean isOfNode = rule.startsWith("disk") || rule.startsWith("certificate");
+        boolean isOfNode = rule.matches("(disk|certificate|node|uploads|compaction)-.*");
         String told = "moldau_warning{rule=\"" + rule + "\"}";
         return isOfNode ? told : "max by (job, subject) (" + told + ")";
     }

@@ -35,6 +35,13 @@ public final class Offsets {
     /// How many producers have pending commits for a group.
     private final Map<String, Integer> transactions = new HashMap<>();
 
+    /// How many committed offsets all groups have together.
+    public long count() {
+        long count = 0;
+        for (var each : byGroup.values()) count += each.size();
+        return count;
+    }
+
     /// The group's offset in the partition, or null.
     CommittedOffset get(String group, Partition partition) {
         return byGroup.getOrDefault(group, NONE).get(partition);
