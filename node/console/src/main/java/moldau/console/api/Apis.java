@@ -12,7 +12,7 @@ public final class Apis {
     /// @param pulse of the node that has this console, as `memory` is
     public static Routes of(Cluster cluster, String release, List<String> pages, Pulse pulse, NodeMemory memory) {
         var routes = new Routes();
-        var views = new Views(cluster);
+        var views = new Views(cluster, memory);
         new ClusterApi(cluster, views, release, pages, memory).answerOn(routes);
         new HistoryApi(cluster, views, memory).answerOn(routes);
         var topics = new TopicApi(cluster, views);
@@ -21,7 +21,7 @@ public final class Apis {
         new MoveApi(cluster, views).answerOn(routes);
         new TransactionApi(cluster, views).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
-        new RecordApi(cluster).answerOn(routes);
+        new RecordApi(cluster, views).answerOn(routes);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);

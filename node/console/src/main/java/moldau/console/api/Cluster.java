@@ -36,6 +36,7 @@ public final class Cluster implements AutoCloseable {
     private Supplier<Registry> registry = () -> new LocalRegistry(new SchemaStore(this::admin));
     private RegistryClient schemas;
     private Admin admin;
+    private Admin quickAdmin;
     private Producer producer;
     private boolean isClosed;
 
@@ -71,16 +72,26 @@ public final class Cluster implements AutoCloseable {
     ///
     /// @throws Refused if not
     public void knock() {
-        admin().describeCluster();
+        quickAdmin().describeCluster();
     }
 
     /// Whether the caller has `Describe` on the cluster. Check this before showing anything that the node knows by
     /// itself, because no broker authorizes that. Blocks.
     boolean mayDescribe() {
-        Links links = admin().links();
+        return may(AclOperation.DESCRIBE);
+    }
+
+    /// Whether ACLs may hide topics and groups from the caller, which is taken to be so unless the caller administers
+    /// the cluster. An empty list then does not mean that the cluster is empty. Blocks.
+    boolean isRestricted() {
+        return !may(AclOperation.ALTER);
+    }
+
+    private boolean may(AclOperation operation) {
+        Links links = quickAdmin().links();
         var answer = (DescribeClusterResponse) links.await(links.askSomebody(
                 DescribeClusterRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true), links.bootstrap()));
-        return (Math.max(0, answer.clusterAuthorizedOperations()) & 1 << AclOperation.DESCRIBE.code()) != 0;
+        return (Math.max(0, answer.clusterAuthorizedOperations()) & 1 << operation.code()) != 0;
     }
 
     /// Has records read and written by this registry, and not by one of its own on the cluster's topic.
@@ -98,6 +109,16 @@ public final class Cluster implements AutoCloseable {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (admin == null) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
         return admin;
+    }
+
+    /// For requests that a broker answers from its own metadata. A connection's responses come in order, so on the
+    /// connections of [#admin] they would wait behind a request for a controller or a leader that is gone.
+    synchronized Admin quickAdmin() {
+        if (isClosed) throw new Refusal(503, "the node is shutting down");
+        if (quickAdmin == null) {
+            quickAdmin = Admin.open(settings(Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000")));
+        }
+        return quickAdmin;
     }
 
     /// It gives a record up after ten seconds, so that none is written minutes after a page has said that it failed.
@@ -167,13 +188,16 @@ public final class Cluster implements AutoCloseable {
     /// Connects anew with the next question, by the settings as they are then.
     synchronized void forget() {
         if (admin != null) admin.close();
+        if (quickAdmin != null) quickAdmin.close();
         admin = null;
+        quickAdmin = null;
     }
 
     @Override
     public synchronized void close() {
         isClosed = true;
         if (admin != null) admin.close();
+        if (quickAdmin != null) quickAdmin.close();
         if (producer != null) producer.close(CLOSING);
     }
 }

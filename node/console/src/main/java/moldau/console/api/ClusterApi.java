@@ -13,6 +13,7 @@ import moldau.client.Admin;
 import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.console.http.Call;
+import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
@@ -28,6 +29,8 @@ final class ClusterApi {
     /// A page lists no more of the partitions that miss a copy.
     private static final int MISSING_MAX = 200;
     private static final int WARNINGS_MAX = 20;
+    /// A group that is further behind counts as lagging.
+    private static final long LATE_MS = 60_000;
     private static final long NODES_EVERY_MS = 3_000;
     /// Voters fetch twice a second.
     private static final long SILENT_MS = 5_000;
@@ -50,7 +53,7 @@ final class ClusterApi {
         this.release = release;
         this.pages = pages;
         this.memory = memory;
-        this.shares = new Kept<>(NODES_EVERY_MS, _ -> shares(views.topics()));
+        this.shares = new Kept<>(NODES_EVERY_MS, _ -> shares(views.topics(), true));
     }
 
     void answerOn(Routes routes) {
@@ -77,7 +80,8 @@ final class ClusterApi {
 
     private void summary(Call call) throws IOException {
         TopicView topics = views.topics();
-        GroupView groups = views.groups();
+        GroupView groups = views.groups(topics);
+        Outage outage = views.outage();
         int leaderless = 0;
         int missing = 0;
         int count = 0;
@@ -96,6 +100,8 @@ final class ClusterApi {
         // A broker that is up speaks for its node.
         topics.brokers().forEach(down::remove);
         topics.away().forEach(each -> down.add(each.brokerId()));
+        down.addAll(outage.silent().keySet());
+        boolean isRestricted = count == 0 && cluster.isRestricted();
         boolean showsNode = memory.history() != null && cluster.mayDescribe();
         call.json(json -> {
             json.writeStartObject();
@@ -104,11 +110,19 @@ final class ClusterApi {
             json.writeStringProperty("bootstrap", cluster.bootstrap());
             json.writeStringProperty("release", release);
             if (cluster.user() != null) json.writeStringProperty("user", cluster.user());
-            json.writeNumberProperty("brokers", topics.cluster().brokers().size());
+            json.writeNumberProperty("brokers", outage.responding(topics.brokers()).size());
             json.writeNumberProperty("brokersInAll", topics.cluster().brokers().size() + topics.away().size());
             json.writeArrayPropertyStart("down");
             for (int each : down) json.writeNumber(each);
             json.writeEndArray();
+            json.writeArrayPropertyStart("outage");
+            for (String each : outage.sentences()) json.writeString(each);
+            json.writeEndArray();
+            json.writeBooleanProperty("noController", outage.hasNoController());
+            json.writeBooleanProperty("restricted", isRestricted);
+            json.writeBooleanProperty("groupsPartial", groups.isPartial());
+            json.writeNumberProperty("lagging", groups.groups().stream().filter(each -> each.behindMs() > LATE_MS).count());
+            json.writeNumberProperty("rising", groups.groups().stream().filter(GroupView.Row::isLagRising).count());
             json.writeNumberProperty("unmeasured",
                     groups.groups().stream().filter(each -> each.behindMs() < 0).count());
             json.writeNumberProperty("topics", named);
@@ -122,12 +136,13 @@ final class ClusterApi {
             for (float each : traffic) json.writeNumber(Math.round(each * 10) / 10f);
             json.writeEndArray();
             json.writeArrayPropertyStart("behind");
-            for (GroupView.Row each : groups.groups().stream().limit(5).toList()) {
+            for (GroupView.Row each : groups.mostUrgent()) {
                 json.writeStartObject();
                 json.writeStringProperty("name", each.name());
                 json.writeNumberProperty("behindMs", each.behindMs());
                 json.writeNumberProperty("leftMs", each.leftMs());
                 json.writeNumberProperty("records", each.records());
+                json.writeBooleanProperty("rising", each.isLagRising());
                 json.writeStringProperty("state", each.state());
                 json.writeEndObject();
             }
@@ -159,7 +174,7 @@ final class ClusterApi {
         json.writeEndArray();
     }
 
-    private Map<Integer, Share> shares(TopicView view) {
+    private Map<Integer, Share> shares(TopicView view, boolean withDisks) {
         var leads = new HashMap<Integer, Integer>();
         var replicas = new HashMap<Integer, Integer>();
         var missing = new HashMap<Integer, Integer>();
@@ -173,11 +188,13 @@ final class ClusterApi {
             }
         }
         var shares = new HashMap<Integer, Share>();
+        List<Integer> asked = withDisks ? views.outage().responding(view.brokers()) : List.of();
         for (DescribeClusterResponse.Broker broker : view.cluster().brokers()) {
             int id = broker.brokerId();
             long used = 0;
             long total = 0;
-            for (DescribeLogDirsResponse.LogDir dir : TopicView.logDirs(cluster.admin(), id)) {
+            for (var dir : asked.contains(id) ? TopicView.logDirs(cluster.admin(), id)
+                    : List.<DescribeLogDirsResponse.LogDir>of()) {
                 if (dir.totalBytes() < 0) continue;
                 total += dir.totalBytes();
                 used += dir.totalBytes() - dir.usableBytes();
@@ -194,26 +211,32 @@ final class ClusterApi {
 
     private void describe(Call call) throws IOException {
         TopicView view = views.topics();
-        Map<Integer, Share> known = shares.get();
-        Quorum.Status quorum = quorum();
+        Outage outage = views.outage();
+        Map<Integer, Share> measured = views.unlessOutage(shares::get);
+        if (measured == null) shares.refreshSoon();
+        Map<Integer, Share> known = measured == null ? shares(view, false) : measured;
+        Quorum.Status quorum = views.unlessOutage(this::quorum);
+        boolean showsOwnQuorum = quorum == null && outage.quorum() != null && cluster.mayDescribe();
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("cluster", view.cluster().clusterId());
             json.writeStringProperty("release", release);
             json.writeArrayPropertyStart("nodes");
             for (DescribeClusterResponse.Broker each : view.cluster().brokers()) {
-                node(json, each, known.get(each.brokerId()));
+                node(json, each.withIsFenced(outage.silent().containsKey(each.brokerId())), known.get(each.brokerId()));
             }
             for (DescribeClusterResponse.Broker each : view.away()) node(json, each, known.get(each.brokerId()));
             json.writeEndArray();
             if (quorum != null) quorum(json, quorum.partition());
+            if (showsOwnQuorum) ownQuorum(json, outage);
             missing(json, view);
             json.writeEndObject();
         });
     }
 
-    /// Null where only controllers may be asked.
+    /// Null where only controllers may be asked, and while there is no active controller.
     private Quorum.Status quorum() {
+        if (views.outage().hasNoController()) return null;
         try {
             return cluster.admin().quorum().describe();
         } catch (Refused e) {
@@ -269,6 +292,25 @@ final class ClusterApi {
         json.writeEndObject();
     }
 
+    /// Only the active controller knows how far each voter is. Without it, the page shows what this node knows.
+    private static void ownQuorum(JsonGenerator json, Outage outage) {
+        json.writeObjectPropertyStart("quorum");
+        json.writeNumberProperty("leader", outage.quorum().leader());
+        json.writeNumberProperty("epoch", outage.quorum().epoch());
+        json.writeArrayPropertyStart("voters");
+        for (int each : outage.quorum().voters()) {
+            json.writeStartObject();
+            json.writeNumberProperty("id", each);
+            json.writeStringProperty("end", "-1");
+            json.writeNumberProperty("lacks", -1);
+            json.writeNumberProperty("fetchedAt", -1);
+            json.writeBooleanProperty("silent", outage.silent().containsKey(each));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
     private static void missing(JsonGenerator json, TopicView view) {
         json.writeArrayPropertyStart("missing");
         int count = 0;
@@ -293,10 +335,9 @@ final class ClusterApi {
     }
 
     private void settings(Call call) throws IOException {
-        List<DescribeClusterResponse.Broker> brokers = views.topics().cluster().brokers();
-        String first = brokers.isEmpty() ? "1" : Integer.toString(brokers.getFirst().brokerId());
-        String broker = call.query("broker", first);
-        List<DescribeConfigsResponse.Config> configs = configs(broker);
+        String broker = call.query("broker", views.anyBroker());
+        List<DescribeConfigsResponse.Config> configs = views.unlessOutage(() -> configs(broker));
+        if (configs == null) throw new Refusal(503, "broker " + broker + " does not respond");
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("broker", broker);

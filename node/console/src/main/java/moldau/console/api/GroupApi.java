@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Admin;
@@ -40,9 +41,12 @@ final class GroupApi {
 
     private void list(Call call) throws IOException {
         GroupView view = views.groups();
+        boolean isRestricted = view.groups().isEmpty() && cluster.isRestricted();
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", view.atMs());
+            json.writeBooleanProperty("partial", view.isPartial());
+            json.writeBooleanProperty("restricted", isRestricted);
             json.writeArrayPropertyStart("groups");
             for (GroupView.Row each : view.groups()) row(json, each);
             json.writeEndArray();
@@ -58,6 +62,7 @@ final class GroupApi {
         json.writeNumberProperty("records", row.records());
         json.writeNumberProperty("behindMs", row.behindMs());
         json.writeNumberProperty("leftMs", row.leftMs());
+        json.writeBooleanProperty("rising", row.isLagRising());
         json.writeArrayPropertyStart("topics");
         for (String each : row.topics()) json.writeString(each);
         json.writeEndArray();
@@ -67,32 +72,51 @@ final class GroupApi {
         json.writeEndObject();
     }
 
-    private void describe(Call call) throws IOException {
-        String name = call.part("group");
+    /// What a group's coordinator says.
+    ///
+    /// @param queue null unless it is a share group
+    private record Described(
+            GroupDescription group, Map<TopicPartition, Groups.Committed> committed, QueueFacts queue) {}
+
+    private Described described(String name) {
         Admin admin = cluster.admin();
         var share = admin.groups().shares().find(name);
-        GroupDescription group = share == null ? admin.groups().describe(name) : asConsumers(share);
-        Map<TopicPartition, Groups.Committed> committed =
-                share == null ? admin.groups().committed(name) : admin.groups().shares().starts(name);
+        if (share == null) return new Described(admin.groups().describe(name), admin.groups().committed(name), null);
+        return new Described(asConsumers(share), admin.groups().shares().starts(name), QueueFacts.of(admin, name));
+    }
+
+    private void describe(Call call) throws IOException {
+        String name = call.part("group");
+        TopicView topics = views.wholeTopics();
+        Described described = views.unlessOutage(topics, () -> described(name));
+        if (described == null) throw new Refusal(503, "the group's coordinator, or a leader, does not respond");
+        GroupDescription group = described.group;
+        Map<TopicPartition, Groups.Committed> committed = described.committed;
         var owners = new HashMap<TopicPartition, String>();
         var all = new TreeSet<>(committed.keySet());
         for (GroupDescription.Member member : group.members()) {
             for (TopicPartition each : member.assigned()) owners.put(each, member.id());
             all.addAll(member.assigned());
         }
-        Map<TopicPartition, Long> ends = views.wholeTopics().ends();
+        Map<TopicPartition, Long> ends = topics.ends();
         var places = new HashMap<TopicPartition, TreeSet<Long>>();
         committed.forEach((each, at) -> {
             if (at.offset() < ends.getOrDefault(each, -1L)) {
                 places.put(each, new TreeSet<>(List.of(at.offset())));
             }
         });
-        writtenAt.learn(places);
+        Map<TopicPartition, Long> times = Objects.requireNonNullElse(views.unlessOutage(() -> {
+            writtenAt.learn(places);
+            var found = new HashMap<TopicPartition, Long>();
+            places.forEach((each, offsets) -> found.put(each, writtenAt.of(each, offsets.first())));
+            return found;
+        }), Map.of());
         long now = System.currentTimeMillis();
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
             json.writeStringProperty("state", group.state());
+            if (described.queue != null) described.queue.write(json);
             json.writeArrayPropertyStart("members");
             for (GroupDescription.Member each : group.members()) {
                 json.writeStartObject();
@@ -107,7 +131,7 @@ final class GroupApi {
             for (TopicPartition each : all) {
                 Groups.Committed at = committed.get(each);
                 long end = ends.getOrDefault(each, -1L);
-                long written = at == null ? -1 : writtenAt.of(each, at.offset());
+                long written = times.getOrDefault(each, -1L);
                 json.writeStartObject();
                 json.writeStringProperty("topic", each.topic());
                 json.writeNumberProperty("partition", each.partition());

@@ -115,6 +115,6 @@ public final class GroupLag {
                 if (each.leaderId() >= 0) led.add(new TopicPartition(topic.name(), each.partitionIndex()));
             }
         }
-        return admin.offsets(led, Admin.LATEST);
+        return LeaderOffsets.of(admin, led, Admin.LATEST);
     }
 }

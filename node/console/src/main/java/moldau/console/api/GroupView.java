@@ -8,37 +8,87 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Groups;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.wire.message.DescribeClusterResponse;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.message.MetadataResponse;
 
 /// All groups at a moment, the one that is furthest behind first.
 ///
 /// @param isWhole whether it is known by how much time they are behind
-record GroupView(long atMs, List<Row> groups, boolean isWhole) {
+/// @param isPartial whether a coordinator did not respond, so that there may be more groups
+record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial) {
     /// Of so many groups the names are told before anything else is known.
     private static final int MANY = 100;
+    /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
+    private static final int RISING_MOMENTS = 3;
+    private static final int URGENT = 5;
+    private static final String OFFSETS_TOPIC = "__consumer_offsets";
     static final Moments AXIS = new Moments(4_000);
 
-    /// @param records still to come
+    /// @param records still to come; -1 if unknown
     /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
     /// @param leftMs how long until retention may delete the first of them; -1 if it does not
     /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
     record Row(
             String name, String kind, String state, List<String> topics, long records,
-            long behindMs, long leftMs, long[] trend) {}
+            long behindMs, long leftMs, long[] trend) {
+        /// A group that commits seldom has a lag like a saw's teeth, so the lag must also be at its highest.
+        boolean isLagRising() {
+            int last = trend.length - 1;
+            for (int i = last - RISING_MOMENTS; i < last; i++) if (trend[i] < 0 || trend[i + 1] <= trend[i]) return false;
+            return trend[last] - trend[last - RISING_MOMENTS] >= AXIS.stepMs()
+                    && trend[last] == Arrays.stream(trend).max().orElseThrow();
+        }
+
+        /// The same group while its coordinator does not respond.
+        private Row unknown(int passed) {
+            long[] moved = movedOn(this, passed);
+            moved[Moments.COUNT - 1] = Moments.UNKNOWN;
+            return new Row(name, kind, "Unknown", topics, Moments.UNKNOWN, Moments.UNKNOWN, Retention.NEVER, moved);
+        }
+    }
+
+    /// Returns the groups of an earlier view without their figures.
+    ///
+    /// @param before null if there is none
+    static GroupView unknown(GroupView before) {
+        long now = System.currentTimeMillis();
+        return new GroupView(now, before == null ? List.of() : before.groups.stream()
+                .map(each -> each.unknown(AXIS.between(before.atMs, now))).toList(), false, true);
+    }
+
+    /// Returns the groups that are furthest behind, and then those that retention will overtake first.
+    List<Row> mostUrgent() {
+        Stream<Row> endangered = groups.stream().filter(each -> each.leftMs >= 0)
+                .sorted(Comparator.comparingLong(Row::leftMs)).limit(URGENT);
+        return Stream.concat(groups.stream().limit(URGENT), endangered).distinct().toList();
+    }
 
     static GroupView next(
-            Admin admin, WrittenAt writtenAt, Retention retention, TopicView topics, GroupView before) {
+            Admin admin, WrittenAt writtenAt, Retention retention, TopicView topics, Outage outage, GroupView before) {
         var known = new HashMap<String, Row>();
         if (before != null) for (Row each : before.groups) known.put(each.name, each);
         long now = System.currentTimeMillis();
         var groups = new TreeMap<String, Groups.Progress>();
-        for (DescribeClusterResponse.Broker broker : topics.cluster().brokers()) {
-            for (Groups.Progress each : admin.groups().progressAt(broker.brokerId())) {
-                groups.put(each.group().groupId(), each);
+        List<Integer> brokers = outage.responding(topics.brokers());
+        MetadataResponse.Topic offsets = topics.topic(OFFSETS_TOPIC);
+        boolean isPartial = offsets == null ? !outage.silent().isEmpty()
+                : TopicView.led(List.of(offsets), outage).size() < offsets.partitions().size();
+        for (int broker : brokers) {
+            try {
+                for (Groups.Progress each : admin.groups().progressAt(broker)) groups.put(each.group().groupId(), each);
+            } catch (Unreachable e) {
+                if (e.isInterruption()) throw e;
+                isPartial = true;
+            } catch (Refused e) {
+                if (!Errors.retriable(e.code())) throw e;
+                isPartial = true;
             }
         }
         boolean isWhole = before != null || groups.size() <= MANY;
@@ -53,14 +103,17 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole) {
         }
         if (isWhole) {
             writtenAt.learn(oldest);
-            retention.learn(admin, oldest.keySet(), topics.brokers());
+            retention.learn(admin, oldest.keySet(), brokers);
         }
         var rows = new ArrayList<Row>();
         int passed = before == null ? Moments.COUNT : AXIS.between(before.atMs, now);
         groups.forEach((name, each) -> rows.add(
                 row(each, ends, new Knowledge(writtenAt, retention), now, movedOn(known.get(name), passed))));
+        for (Row each : known.values()) {
+            if (isPartial && !groups.containsKey(each.name)) rows.add(each.unknown(passed));
+        }
         rows.sort(Comparator.comparingLong(Row::behindMs).reversed().thenComparing(Row::name));
-        return new GroupView(now, rows, isWhole);
+        return new GroupView(now, rows, isWhole, isPartial);
     }
 
     private record Knowledge(WrittenAt writtenAt, Retention retention) {}
@@ -97,6 +150,6 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole) {
         if ((records > 0 || hasUnknownEnd) && behindMs == 0) behindMs = Moments.UNKNOWN;
         trend[Moments.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(),
-                List.copyOf(topics), records, behindMs, leftMs, trend);
+                List.copyOf(topics), hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
     }
 }

@@ -112,7 +112,8 @@ final class Kept<T> {
         }
     }
 
-    private void refreshSoon() {
+    /// Has the next view worked out without waiting for it.
+    void refreshSoon() {
         if (begins()) Thread.ofVirtual().start(this::refreshQuietly);
     }
 

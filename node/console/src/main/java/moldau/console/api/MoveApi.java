@@ -34,7 +34,8 @@ final class MoveApi {
     }
 
     void answerOn(Routes routes) {
-        routes.get("/api/moves", Cluster.explained(call -> SmallAnswer.send(call, Cluster.ifAllowed(this::progress))))
+        routes.get("/api/moves", Cluster.explained(
+                        call -> SmallAnswer.send(call, views.partOfController(this::progress))))
                 .post("/api/moves", Cluster.explained(this::move))
                 .post("/api/moves/cancel", Cluster.explained(this::cancel))
                 .post("/api/moves/elect", Cluster.explained(this::elect));

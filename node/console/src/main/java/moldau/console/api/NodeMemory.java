@@ -8,6 +8,15 @@ import moldau.console.history.NodeHistory;
 ///
 /// @param history null where the console is not part of a node
 /// @param warnings those that held when it last looked, the gravest first
-public record NodeMemory(int node, NodeHistory history, Supplier<List<Warning>> warnings) {
+/// @param quorum asks no other node; returns null if the quorum is not known
+public record NodeMemory(
+        int node, NodeHistory history, Supplier<List<Warning>> warnings, Supplier<QuorumState> quorum) {
     public static final NodeMemory NONE = new NodeMemory(-1, null, List::of);
+
+    /// @param leader the active controller; -1 if the node knows of none
+    public record QuorumState(int leader, int epoch, List<Integer> voters) {}
+
+    public NodeMemory(int node, NodeHistory history, Supplier<List<Warning>> warnings) {
+        this(node, history, warnings, () -> null);
+    }
 }

@@ -37,13 +37,13 @@ public final class Outlook {
 
     /// How it is now. Blocks; rates are those since the last time.
     public Moment next() {
-        topics = TopicView.next(admin.get(), topics);
-        groups = GroupView.next(admin.get(), writtenAt, retention, topics, groups);
+        topics = TopicView.next(admin.get(), admin.get(), Outage.NONE, topics);
+        groups = GroupView.next(admin.get(), writtenAt, retention, topics, Outage.NONE, groups);
         var hot = new ArrayList<Topic>();
         for (MetadataResponse.Topic each : topics.topics()) {
             if (each.isInternal() && !topics.traffic().rates().containsKey(each.name())) continue;
             hot.add(new Topic(each.name(), topics.traffic().sinceLastLook(each.name()),
-                    topics.bytes().getOrDefault(each.name(), -1L)));
+                    topics.size(each.name()).bytes()));
         }
         hot.sort(Comparator.comparingDouble(Topic::perSecond).reversed()
                 .thenComparing(Comparator.comparingLong(Topic::bytes).reversed()).thenComparing(Topic::name));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import moldau.console.http.Routes;
 import moldau.registry.record.RecordEncoder;
 import moldau.wire.Errors;
 import moldau.wire.batch.Header;
+import moldau.wire.message.MetadataResponse;
 
 /// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
 final class RecordApi {
@@ -33,9 +35,11 @@ final class RecordApi {
     private static final int MOMENTS = 90;
 
     private final Cluster cluster;
+    private final Views views;
 
-    RecordApi(Cluster cluster) {
+    RecordApi(Cluster cluster, Views views) {
         this.cluster = cluster;
+        this.views = views;
     }
 
     void answerOn(Routes routes) {
@@ -45,8 +49,19 @@ final class RecordApi {
                 .post("/api/topics/{topic}/records", Cluster.explained(this::write));
     }
 
+    /// Returns the partitions to read. Those whose leader is missing are left out, and the page's banner says so.
     private List<TopicPartition> partitions(Call call) {
-        List<TopicPartition> all = cluster.admin().partitions(call.part("topic"));
+        List<TopicPartition> wanted = wanted(call);
+        MetadataResponse.Topic topic = cluster.quickAdmin().topic(call.part("topic"));
+        var reachable = new HashSet<>(topic == null ? wanted : views.reachable(topic));
+        List<TopicPartition> readable = wanted.stream().filter(reachable::contains).toList();
+        if (!readable.isEmpty()) return readable;
+        throw new Refusal(503, wanted.size() == 1 ? "the partition has no leader that responds"
+                : "no partition of this topic has a leader that responds");
+    }
+
+    private List<TopicPartition> wanted(Call call) {
+        List<TopicPartition> all = cluster.quickAdmin().partitions(call.part("topic"));
         long one = call.number("partition", -1, -1, Integer.MAX_VALUE);
         if (one < 0) return all;
         if (one >= all.size()) throw new Refusal(404, "partition " + one + " does not exist");

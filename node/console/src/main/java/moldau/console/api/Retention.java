@@ -65,13 +65,13 @@ final class Retention {
         var bounded = new ArrayList<TopicPartition>();
         for (TopicPartition each : behind) if (found.get(each.topic()).bytes >= 0) bounded.add(each);
         if (bounded.isEmpty()) return;
-        starts.putAll(admin.offsets(bounded, Admin.EARLIEST));
+        starts.putAll(LeaderOffsets.of(admin, bounded, Admin.EARLIEST));
         for (int broker : brokers) {
             for (DescribeLogDirsResponse.LogDir dir : TopicView.logDirs(admin, broker)) {
                 for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
                     for (DescribeLogDirsResponse.Partition each : topic.partitions()) {
-                        sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()), each.partitionSize(),
-                                Math::max);
+                        sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()),
+                                each.partitionSize() + Math.max(0, each.remoteBytes()), Math::max);
                     }
                 }
             }

@@ -108,7 +108,7 @@ final class SettingApi {
     }
 
     private String anyBroker() {
-        return Integer.toString(views.topics().brokers().getFirst());
+        return views.anyBroker();
     }
 
     private void describeGroup(Call call) throws IOException {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -21,7 +22,7 @@ import tools.jackson.core.JsonGenerator;
 /// Topics: the list of all, one with its partitions and settings, and what is done to them.
 final class TopicApi {
     private static final List<String> KEEPING = List.of("cleanup.policy", "retention.ms");
-    /// Of sizes that one may not know.
+    /// For figures that are not known.
     private static final long UNKNOWN = -1;
     private static final long SETTINGS_EVERY_MS = 20_000;
 
@@ -48,9 +49,11 @@ final class TopicApi {
         Map<String, Map<String, String>> known = keeping.soon();
         Map<String, Map<String, String>> kept = known == null ? Map.of() : known;
         Map<String, Reader> readers = readers();
+        boolean isRestricted = view.topics().isEmpty() && cluster.isRestricted();
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", view.atMs());
+            json.writeBooleanProperty("restricted", isRestricted);
             json.writeArrayPropertyStart("quiet");
             // The trend of each topic that has none of its own.
             for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
@@ -92,8 +95,8 @@ final class TopicApi {
         json.writeStartObject();
         json.writeStringProperty("name", topic.name());
         json.writeBooleanProperty("internal", topic.isInternal());
-        json.writeNumberProperty("rate", view.traffic().rate(topic.name()));
-        json.writeNumberProperty("bytes", view.bytes().getOrDefault(topic.name(), UNKNOWN));
+        json.writeNumberProperty("rate", view.rate(topic));
+        json.writeNumberProperty("bytes", view.size(topic.name()).bytes());
         json.writeNumberProperty("parts", topic.partitions().size());
         json.writeNumberProperty("copies", topic.partitions().isEmpty()
                 ? 0 : topic.partitions().getFirst().replicaNodes().size());
@@ -118,7 +121,7 @@ final class TopicApi {
         var names = new ArrayList<String>();
         for (MetadataResponse.Topic each : views.topics().topics()) names.add(each.name());
         var found = new HashMap<String, Map<String, String>>();
-        cluster.admin().configs(Admin.TOPIC, names, KEEPING).forEach((topic, configs) -> {
+        cluster.quickAdmin().configs(Admin.TOPIC, names, KEEPING).forEach((topic, configs) -> {
             var texts = new HashMap<String, String>();
             for (DescribeConfigsResponse.Config each : configs) {
                 if (KEEPING.contains(each.name())) texts.put(each.name(), each.value());
@@ -128,21 +131,25 @@ final class TopicApi {
         return found;
     }
 
+    private record Bounds(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
+
     private void describe(Call call) throws IOException {
         String name = call.part("topic");
         TopicView view = views.topics();
-        MetadataResponse.Topic topic = cluster.admin().topic(name);
+        MetadataResponse.Topic topic = cluster.quickAdmin().topic(name);
         if (topic == null) throw new Refusal(404, "topic " + name + " does not exist");
-        List<TopicPartition> all = cluster.admin().partitions(name);
-        Map<TopicPartition, Long> starts = cluster.admin().offsets(all, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = cluster.admin().offsets(all, Admin.LATEST);
+        List<TopicPartition> reachable = views.reachable(topic);
+        Bounds bounds = Objects.requireNonNullElse(views.unlessOutage(() -> new Bounds(
+                LeaderOffsets.of(cluster.admin(), reachable, Admin.EARLIEST),
+                LeaderOffsets.of(cluster.admin(), reachable, Admin.LATEST))), new Bounds(Map.of(), Map.of()));
         List<DescribeConfigsResponse.Config> configs = settings(name);
         Reader reader = readers().getOrDefault(name, Reader.NOBODY);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
-            json.writeNumberProperty("rate", view.traffic().rate(name));
-            json.writeNumberProperty("bytes", view.bytes().getOrDefault(name, UNKNOWN));
+            json.writeNumberProperty("rate", view.rate(topic));
+            json.writeNumberProperty("bytes", view.size(name).bytes());
+            json.writeNumberProperty("remoteBytes", view.size(name).remoteBytes());
             json.writeArrayPropertyStart("readers");
             for (String each : reader.groups) json.writeString(each);
             json.writeEndArray();
@@ -152,8 +159,8 @@ final class TopicApi {
                 json.writeStartObject();
                 json.writeNumberProperty("id", each.partitionIndex());
                 json.writeNumberProperty("leader", each.leaderId());
-                json.writeStringProperty("start", Long.toString(starts.getOrDefault(at, 0L)));
-                json.writeStringProperty("end", Long.toString(ends.getOrDefault(at, 0L)));
+                json.writeStringProperty("start", Long.toString(bounds.starts.getOrDefault(at, UNKNOWN)));
+                json.writeStringProperty("end", Long.toString(bounds.ends.getOrDefault(at, UNKNOWN)));
                 numbers(json, "replicas", each.replicaNodes());
                 numbers(json, "synced", each.isrNodes());
                 json.writeEndObject();
@@ -167,7 +174,7 @@ final class TopicApi {
     /// None for who may read the topic and not its settings.
     private List<DescribeConfigsResponse.Config> settings(String topic) {
         try {
-            return cluster.admin().configs(Admin.TOPIC, topic, null);
+            return cluster.quickAdmin().configs(Admin.TOPIC, topic, null);
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED) return List.of();
             throw e;

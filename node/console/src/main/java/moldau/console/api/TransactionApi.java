@@ -34,7 +34,7 @@ final class TransactionApi {
     void answerOn(Routes routes) {
         routes.get("/api/transactions", Cluster.explained(call -> {
             long olderMs = call.number("olderMs", Holdup.LONG_MS, 0, Long.MAX_VALUE);
-            SmallAnswer.send(call, Cluster.ifAllowed(() -> holdups(olderMs)));
+            SmallAnswer.send(call, views.part(() -> holdups(olderMs)));
         })).post("/api/transactions/abort", Cluster.explained(this::abort));
     }
 

@@ -65,9 +65,11 @@ function voter(it, quorum) {
     ? 'leads'
     : it.silent
       ? `not responding${heard}`
-      : it.lacks
-        ? `${fmt.int(it.lacks)} records behind${heard}`
-        : `caught up${heard}`;
+      : it.lacks < 0
+        ? 'progress unknown'
+        : it.lacks
+          ? `${fmt.int(it.lacks)} records behind${heard}`
+          : `caught up${heard}`;
   return h(
     'div.lv',
     {},
@@ -81,6 +83,7 @@ let isAllShown = false;
 function missing(it) {
   const shown = isAllShown ? it.missing : it.missing.slice(0, MISSING_SHOWN);
   const rest = it.missing.length - shown.length;
+  const none = it.quorum?.leader < 0 ? 'Unknown while there is no active controller.' : 'None. All replicas are in sync.';
   const more = () => {
     isAllShown = true;
     missing(it);
@@ -98,7 +101,7 @@ function missing(it) {
       ),
     ),
     ...(rest > 0 ? [h('button.more.link', { onclick: more }, `${rest} more`)] : []),
-    ...(it.missing.length ? [] : [h('p.faint', {}, 'None. All replicas are in sync.')]),
+    ...(it.missing.length ? [] : [h('p.faint', {}, none)]),
   );
 }
 
@@ -116,7 +119,8 @@ function told(it) {
     it.nodes.sort((a, b) => a.id - b.id).map((each) => node(each, it.quorum)),
   );
   const { quorum } = it;
-  $('epoch').textContent = quorum ? `epoch ${fmt.int(quorum.epoch)}, led by node ${quorum.leader}` : '';
+  const leader = quorum?.leader < 0 ? 'no active controller' : `led by node ${quorum?.leader}`;
+  $('epoch').textContent = quorum ? `epoch ${fmt.int(quorum.epoch)}, ${leader}` : '';
   put(
     $('quorum'),
     quorum ? quorum.voters.map((each) => voter(each, quorum)) : h('p.faint', {}, 'Unknown.'),

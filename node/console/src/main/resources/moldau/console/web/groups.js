@@ -48,6 +48,9 @@ frame('groups', (summary) => {
 const tone = (ms) => (ms > LATE_MS ? 'var(--warn)' : null);
 const behind = (ms) => (ms < 0 ? '–' : fmt.span(ms / 1000));
 
+const KINDS = { classic: 'Classic', consumer: 'Consumer', share: 'Share', streams: 'Streams' };
+const kind = (g) => KINDS[g.kind.toLowerCase()] ?? g.kind;
+
 /** Of the groups, those that the filter leaves. */
 let some = [];
 let list;
@@ -66,6 +69,7 @@ function row(i) {
       },
       name(g.name, 12),
     ),
+    h('span.kind.faint.cut', { title: `${kind(g)} group, ${g.state}` }, `${kind(g)}, ${g.state}`),
     h('span.roomy', {}, spark(g.trend, { tone: tone(g.behindMs), floor: NOISE_MS })),
     h(`span.num${g.behindMs > LATE_MS ? '.warn' : ''}`, {}, behind(g.behindMs)),
   );
@@ -130,7 +134,8 @@ const loses = (g) =>
 function why(g) {
   // Until its members are known, its state tells whether it has any.
   const members = detail?.members.length ?? (g.state === 'Empty' ? 0 : 1);
-  if (g.behindMs < 0 && (members || !g.records))
+  if (g.state === 'Unknown') return ['Unknown.', 'The group’s coordinator does not respond.'];
+  if (g.behindMs < 0 && (members || g.records <= 0))
     return ['Unknown.', 'The consumer lag cannot be measured at the moment.'];
   if (g.records && !members) return ['No active members.', `The lag is ${fmt.int(g.records)} records.`];
   if (!members) return ['No active members.', 'The group has consumed all records.'];
@@ -141,6 +146,9 @@ function why(g) {
       'Lagging.',
       `The oldest unread record was written ${behind(g.behindMs)} ago.`,
     ];
+  if (g.rising)
+    return ['Falling behind.', `The lag is rising. The oldest unread record was written ${behind(g.behindMs)} ago.`];
+  if (g.behindMs > NOISE_MS) return ['Behind.', `The oldest unread record was written ${behind(g.behindMs)} ago.`];
   return [
     'Keeping up.',
     `The group reads records of ${g.topics.join(' and ')} ${behind(Math.max(0, g.behindMs))} after they are written.`,
@@ -208,6 +216,29 @@ function members(all) {
   );
 }
 
+/** What a share group has yet to finish, and what became of the records that it gave up. */
+function deliveries({ unfinished, redeliveries, deliveryLimit, lockMs, deadLetterTopic, deadLetters }) {
+  const count = (n) => (n < 0 ? '–' : fmt.int(n));
+  const line = (what, value) => h('div.lv', {}, h('span.cut', {}, what), h('span.v', {}, value));
+  const topic = h('a.link', { href: `messages?topic=${encodeURIComponent(deadLetterTopic)}` }, deadLetterTopic);
+  return h(
+    'section.sec',
+    { id: 'deliveries' },
+    h('header', {}, h('h2', {}, 'Deliveries and dead letters')),
+    h(
+      'div',
+      {},
+      line('Records that are waiting or being processed', count(unfinished)),
+      redeliveries > 0 && line('Of these, released or timed out before', count(redeliveries)),
+      line('Delivery attempts for each record, at most', count(deliveryLimit)),
+      line('Time to acknowledge a delivery', behind(lockMs)),
+      deadLetterTopic
+        ? line(['Dead letters in ', topic], count(deadLetters))
+        : line('Dead letters', deadLetterTopic === null ? '–' : 'discarded, because no topic is set'),
+    ),
+  );
+}
+
 function draw() {
   const g = groups.find((each) => each.name === current),
     box = $('detail');
@@ -245,6 +276,7 @@ function draw() {
     h(
       'div.pad',
       {},
+      h('p.soft', { id: 'kind' }, `Type: ${kind(g)} group. State: ${g.state}.`),
       h(
         'p.lead',
         {},
@@ -259,11 +291,12 @@ function draw() {
           'header',
           {},
           h('h2', {}, 'Consumer lag in time'),
-          h('span.faint.grow', {}, `${fmt.int(g.records)} records now`),
+          h('span.faint.grow', {}, g.records < 0 ? '' : `${fmt.int(g.records)} records now`),
           range.picker,
         ),
         chart,
       ),
+      detail?.queue && deliveries(detail.queue),
       noDetail && h('p.warn', {}, `Its partitions and members are not shown: ${noDetail}.`),
       [...topics].map(([topic, parts]) => partitions(topic, parts)),
       detail?.members.length > 0 && members(detail.members),
@@ -288,6 +321,18 @@ async function look() {
   draw();
 }
 
+function whyNone({ partial, restricted }) {
+  if (partial)
+    return { title: 'The groups are not known', text: 'Some group coordinators do not respond or have no leader.' };
+  if (restricted)
+    return { title: 'No groups that you may see', text: 'There are none, or ACLs hide them from you.' };
+  return {
+    title: 'No consumer groups yet',
+    text: 'A group appears here when its first member joins. You will then see its consumer lag in seconds.',
+    commands: [['Start a consumer', moldau('consume', 'clicks', '--group', 'first-group')]],
+  };
+}
+
 function told(found) {
   const before = pastPath();
   groups = found.groups;
@@ -299,11 +344,7 @@ function told(found) {
       h(
         'div',
         { id: 'empty' },
-        state({
-          title: 'No consumer groups yet',
-          text: 'A group appears here when its first member joins. You will then see its consumer lag in seconds.',
-          commands: [['Start a consumer', moldau('consume', 'clicks', '--group', 'first-group')]],
-        }),
+        state(whyNone(found)),
       ),
     );
     return;

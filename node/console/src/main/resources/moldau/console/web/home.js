@@ -31,7 +31,10 @@ const many = (n, one, more) => `${fmt.int(n)} ${n === 1 ? one : more}`;
 const areDown = ({ down }) =>
   down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
 
-const GRAVE = ['disk-fills', 'retention-overtakes'];
+const GRAVE = ['node-unhealthy', 'disk-fills', 'topic-not-created', 'retention-overtakes'];
+/** A group that is further behind is not said to keep up. */
+const KEEPS_UP_MS = 20_000;
+const LOSS_MS = 6 * 3600e3;
 const HEADLINE_WARNINGS = 2;
 const toGroup = (group) => `groups?group=${encodeURIComponent(group)}`;
 
@@ -49,12 +52,26 @@ const warnings = (it) =>
 const lateGroups = (it) =>
   it.behind.filter((g) => g.behindMs > LATE_MS && !it.warnings.some((w) => w.group === g.name));
 
+/** Groups that do not catch up while retention comes near, and of which no warning says so yet. */
+const endangeredGroups = (it) =>
+  it.behind.filter(
+    (g) =>
+      g.leftMs >= 0 &&
+      g.leftMs < LOSS_MS &&
+      (g.state === 'Empty' || g.rising || g.leftMs < g.behindMs) &&
+      !it.warnings.some((w) => w.group === g.name && w.rule === 'retention-overtakes'),
+  );
+
+const allKeepUp = (it) =>
+  it.groups && !it.unmeasured && !it.groupsPartial && !it.rising && it.behind[0].behindMs <= KEEPS_UP_MS;
+
 /** One sentence that a tired person understands. */
 function health(it) {
   const late = lateGroups(it),
     warned = warnings(it);
   const all = it.brokers === 1 ? 'The broker is up' : `All ${it.brokers} brokers are up`;
   const said = [it.down.length ? link(areDown(it), 'cluster', 'bad') : all];
+  if (it.noController) said.push(link('the quorum has no active controller', 'cluster', 'bad'));
   if (it.leaderless)
     said.push(
       link(
@@ -75,8 +92,10 @@ function health(it) {
       link(late[0].name, toGroup(late[0].name), 'warn'),
       ` is ${fmt.span(late[0].behindMs / 1000)} behind`,
     ]);
-  if (said.length === 1)
-    return [said[0], it.groups && !it.unmeasured ? ', and every group is keeping up.' : '.'];
+  const [endangered] = endangeredGroups(it);
+  if (endangered)
+    said.push([link(endangered.name, toGroup(endangered.name), 'bad'), ' may lose records']);
+  if (said.length === 1) return [said[0], allKeepUp(it) ? ', and every group is keeping up.' : '.'];
   return said
     .flatMap((each, i) => [i === 0 ? '' : i === said.length - 1 ? ', and ' : ', ', each])
     .concat('.');
@@ -87,6 +106,7 @@ function figures(it) {
   const rate = measured.length ? measured.reduce((a, b) => a + b) / measured.length : -1;
   const worst = it.behind[0];
   const late = worst && worst.behindMs > 0;
+  const isLagUnknown = it.unmeasured || it.groupsPartial;
   const lately = pulse.moments.slice(-5);
   const mean = (key) => lately.reduce((a, b) => a + b[key], 0) / lately.length;
   const here = isAlone ? '' : ` at node ${pulse.node}`;
@@ -107,10 +127,10 @@ function figures(it) {
     ],
     [
       'Highest lag',
-      late ? fmt.span(worst.behindMs / 1000) : it.unmeasured ? '–' : 'none',
+      late ? fmt.span(worst.behindMs / 1000) : isLagUnknown ? '–' : 'none',
       late
         ? worst.name
-        : it.unmeasured
+        : isLagUnknown
           ? 'unknown at the moment'
           : `in ${many(it.groups, 'group', 'groups')}`,
       late && worst.behindMs > LATE_MS && 'warn',
@@ -210,7 +230,15 @@ function drawFlow() {
 function look(it) {
   const found = [];
   if (it.down.length)
-    found.push(['bad', areDown(it), 'The controller receives no heartbeats from a node that is down.', 'cluster', '']);
+    found.push(['bad', areDown(it), 'A node that is down responds to neither clients nor other nodes.', 'cluster', '']);
+  if (it.noController)
+    found.push([
+      'bad',
+      'The quorum has no active controller',
+      'Start a majority of the controllers. Until then, failed leaders are not replaced.',
+      'cluster',
+      '',
+    ]);
   if (it.leaderless)
     found.push([
       'bad',
@@ -229,6 +257,14 @@ function look(it) {
     ]);
   for (const { tone, title, detail, href, since } of warnings(it))
     found.push([tone, title, detail, href, `for ${fmt.span(Math.max(0, it.at - since) / 1000)}`]);
+  for (const g of endangeredGroups(it))
+    found.push([
+      'bad',
+      `${g.name} may lose records`,
+      `Retention may delete its unread records ${g.leftMs ? `in ${fmt.span(g.leftMs / 1000)}` : 'at any moment'}.`,
+      toGroup(g.name),
+      '',
+    ]);
   for (const g of lateGroups(it))
     found.push([
       'warn',
@@ -285,7 +321,12 @@ function busiest({ topics }) {
   );
 }
 
-function firstRun() {
+function firstRun({ restricted }) {
+  if (restricted) {
+    const text = 'The cluster is empty, or ACLs hide its topics and groups from you. Ask for the Describe permission.';
+    put($('main'), state({ level: 'h1', title: 'There are no topics that you may see.', text }));
+    return;
+  }
   put(
     $('main'),
     state({
@@ -304,12 +345,12 @@ function firstRun() {
 
 let isFirstRun = false;
 function told(it) {
-  const isEmpty = !it.topics && !it.groups && !it.down.length && !it.warnings.length;
+  const isEmpty = !it.topics && !it.groups && !it.down.length && !it.warnings.length && !it.noController;
   if (isFirstRun && !isEmpty) location.reload();
   if (isFirstRun) return;
   if (isEmpty) {
     isFirstRun = true;
-    firstRun();
+    firstRun(it);
     return;
   }
   heardAt = it.at;

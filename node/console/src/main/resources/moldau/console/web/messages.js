@@ -21,7 +21,8 @@ document.title = `${topic} · Moldau`;
 $('topic').append(h('span', {}, topic));
 
 function head(info) {
-  $('facts').textContent = `${fmt.rate(info.rate)} records/s, ${fmt.bytes(info.bytes)}`;
+  const remote = info.remoteBytes > 0 ? ` (${fmt.bytes(info.remoteBytes)} only in remote storage)` : '';
+  $('facts').textContent = `${fmt.rate(info.rate)} records/s, ${fmt.bytes(info.bytes)}${remote}`;
   const changed = info.settings.filter((each) => each.from === 'topic').length;
   const group = info.readers[0] ? `groups?group=${encodeURIComponent(info.readers[0])}` : 'groups';
   const all = [

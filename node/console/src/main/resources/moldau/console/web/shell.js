@@ -25,6 +25,18 @@ const leave = () =>
     (fault) => say(`Logging out failed. ${fault.message}.`, 4000),
   );
 
+const outage = h('div.banner.bad-b', { id: 'outage', role: 'status' });
+
+/** Every page names the parts of the cluster that it cannot show. */
+function showOutage({ outage: sentences, leaderless }) {
+  const partitions = leaderless === 1 ? '1 partition has' : `${fmt.int(leaderless)} partitions have`;
+  const unled = `${partitions} no leader. Their records, sizes and groups are not shown.`;
+  const text = [...sentences, ...(leaderless ? [unled] : [])].join(' ');
+  if (outage.textContent !== text) outage.textContent = text;
+  if (!text) outage.remove();
+  else if (!outage.isConnected) $('main').prepend(outage);
+}
+
 /** Draws the frame. `told` is called with each new summary of the cluster. */
 export function frame(current, told = () => {}) {
   const name = () => h('span.where', {}, '');
@@ -95,8 +107,9 @@ export function frame(current, told = () => {}) {
       ? `${summary.down.length} down`
       : fmt.int(summary.brokers);
     $('n-cluster').classList.toggle('warn', summary.down.length > 0);
-    const late = summary.behind.filter((g) => g.behindMs > LATE_MS).length;
-    $('n-groups').textContent = late ? `${late} lagging` : fmt.int(summary.groups);
+    const late = summary.lagging;
+    const groups = summary.groupsPartial ? '?' : fmt.int(summary.groups);
+    $('n-groups').textContent = late ? `${late} lagging` : groups;
     $('n-groups').classList.toggle('warn', late > 0);
     $('n-home').textContent = summary.warnings.length ? fmt.int(summary.warnings.length) : '';
     $('n-home').classList.add('warn');
@@ -108,6 +121,7 @@ export function frame(current, told = () => {}) {
         ...summary.pages.map((id) => link([id, id[0].toUpperCase() + id.slice(1)])),
       );
     told(summary);
+    showOutage(summary);
   });
 }
 

@@ -24,7 +24,9 @@ const table = (cols, heads, rows, open) =>
   );
 
 function list(info, done) {
-  const counts = info.partitions.map((p) => Number(BigInt(p.end) - BigInt(p.start)));
+  const isKnown = (p) => p.start !== '-1' && p.end !== '-1';
+  const isWhole = info.partitions.every(isKnown);
+  const counts = info.partitions.map((p) => (isKnown(p) ? Number(BigInt(p.end) - BigInt(p.start)) : 0));
   const sum = counts.reduce((a, b) => a + b, 0) || 1,
     most = Math.max(...counts, 1);
   const heads = [
@@ -45,10 +47,8 @@ function list(info, done) {
       p.synced.length < p.replicas.length
         ? h('span.hot', {}, `${p.synced.join(', ')} of ${p.replicas.join(', ')}`)
         : p.synced.join(', '),
-      fmt.int(BigInt(p.start)),
-      fmt.int(BigInt(p.end)),
-      fmt.int(counts[i]),
-      h('div.disk', { '--part': counts[i] / most }, `${Math.round((counts[i] / sum) * 100)} %`),
+      ...[BigInt(p.start), BigInt(p.end), counts[i]].map((n) => (isKnown(p) ? fmt.int(n) : '–')),
+      isWhole ? h('div.disk', { '--part': counts[i] / most }, `${Math.round((counts[i] / sum) * 100)} %`) : '–',
     ]),
     (row) => movePartition(info.name, info.partitions[row], done),
   );

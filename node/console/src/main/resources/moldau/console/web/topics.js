@@ -329,8 +329,10 @@ function draw(found) {
         'div',
         { id: 'empty' },
         state({
-          title: 'No topics yet',
-          text: 'A topic is a named log of records. Create one here or from a terminal.',
+          title: found.restricted ? 'No topics that you may see' : 'No topics yet',
+          text: found.restricted
+            ? 'There are none, or ACLs hide them from you. Ask for the Describe permission.'
+            : 'A topic is a named log of records. Create one here or from a terminal.',
           commands: [
             ['From a terminal', moldau('topic create', 'clicks', '-p', 6)],
             ['Kafka’s own tool', script('kafka-topics.sh', '--create', '--topic', 'clicks')],

@@ -19,6 +19,7 @@ import moldau.broker.Vitals;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metrics.LastingFailure;
+import moldau.broker.metrics.QuorumFigures;
 import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Warning;
@@ -181,7 +182,9 @@ public final class NodeWatch implements AutoCloseable {
 
     /// For the console.
     public NodeMemory memory() {
-        return new NodeMemory(id, history, () -> recent() instanceof Seen last ? last.holding : List.of());
+        return new NodeMemory(id, history, () -> recent() instanceof Seen last ? last.holding : List.of(),
+                () -> node.vitals().quorum() instanceof QuorumFigures quorum
+                        ? new NodeMemory.QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null);
     }
 
     /// As of the last look.

@@ -1,0 +1,66 @@
+package moldau.console.api;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+import tools.jackson.core.JsonGenerator;
+
+/// What the page of a share group shows beyond that of a consumer group: its deliveries and its dead letters. A figure
+/// is -1 where it is not known.
+///
+/// @param deadLetterTopic empty if the group has none, and null if the caller may not read the group's settings
+/// @param deadLetters the records that the dead-letter topic holds, from all groups that write to it
+record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long deliveryLimit, long lockMs,
+        String deadLetterTopic, long deadLetters) {
+    private static final String LIMIT = "share.delivery.count.limit";
+    private static final String LOCK = "share.record.lock.duration.ms";
+    private static final String TOPIC = "errors.deadletterqueue.topic.name";
+    private static final long UNKNOWN = -1;
+
+    /// Blocks.
+    static QueueFacts of(Admin admin, String group) {
+        var settings = new HashMap<String, String>();
+        for (var each : admin.configs(Admin.GROUP, List.of(group), List.of(LIMIT, LOCK, TOPIC))
+                .getOrDefault(group, List.of())) {
+            settings.put(each.name(), each.value() == null ? "" : each.value().strip());
+        }
+        String topic = settings.get(TOPIC);
+        return new QueueFacts(admin.groups().shares().offsets(group, null), number(settings.get(LIMIT)),
+                number(settings.get(LOCK)), topic, topic == null || topic.isEmpty() ? UNKNOWN : records(admin, topic));
+    }
+
+    private static long number(String text) {
+        return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : UNKNOWN;
+    }
+
+    private static long records(Admin admin, String topic) {
+        try {
+            List<TopicPartition> all = admin.partitions(topic);
+            Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, all, Admin.EARLIEST);
+            Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, starts.keySet(), Admin.LATEST);
+            return ends.size() < all.size() ? UNKNOWN
+                    : all.stream().mapToLong(each -> ends.get(each) - starts.get(each)).sum();
+        } catch (Refused refused) {
+            // The topic can be created with the first dead letter.
+            return refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? 0 : UNKNOWN;
+        }
+    }
+
+    void write(JsonGenerator json) {
+        var begun = partitions.values().stream().filter(each -> each.start() >= 0).toList();
+        json.writeObjectPropertyStart("queue");
+        json.writeNumberProperty("unfinished", begun.stream().anyMatch(each -> each.lag() < 0) ? UNKNOWN
+                : begun.stream().mapToLong(ShareGroups.Standing::lag).sum());
+        json.writeNumberProperty("redeliveries", begun.stream().mapToLong(ShareGroups.Standing::redeliveries).sum());
+        json.writeNumberProperty("deliveryLimit", deliveryLimit);
+        json.writeNumberProperty("lockMs", lockMs);
+        json.writeStringProperty("deadLetterTopic", deadLetterTopic);
+        json.writeNumberProperty("deadLetters", deadLetters);
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,81 @@
+package moldau.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.consumer.AcknowledgeType;
+import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What the console says of a share group and of a tiered topic.
+@Tag("long")
+@Timeout(180)
+class ConsoleFiguresTest {
+    private static final int RECORD_BYTES = 600_000;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aQueueShowsItsDeliveriesAndATieredTopicItsWholeSize() throws Exception {
+        try (Server server = Server.startDevelopment(Map.of("log.dirs", directory + "/data",
+                        "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                        "moldau.http.listeners", "http://127.0.0.1:0", "offsets.topic.num.partitions", "1",
+                        "share.coordinator.state.topic.num.partitions", "1", "remote.log.storage.system.enable", "true",
+                        "rsm.config.storage.root", Files.createDirectory(directory.resolve("tier")).toString(),
+                        "rlmm.config.remote.log.metadata.topic.num.partitions", "1",
+                        "remote.log.manager.task.interval.ms", "100"));
+                Admin admin = Admin.open(server.clientSettings());
+                Producer producer = Producer.open(server.clientSettings())) {
+            var console = new HttpProbe(server);
+            admin.createTopic(new Admin.NewTopic("tiered", 1, (short) 1, Map.of("remote.storage.enable", "true",
+                    "segment.bytes", "1048576", "local.retention.bytes", "1")), false);
+            for (int i = 0; i < 3; i++) producer.send(Event.of("tiered", null, new byte[RECORD_BYTES])).join();
+            work(server, admin, producer);
+
+            console.await("/api/groups/workers", "\"queue\":{\"unfinished\":1,\"redeliveries\":1,\"deliveryLimit\":5",
+                    "\"deadLetterTopic\":\"dlq.jobs\",\"deadLetters\":1");
+            console.await("/api/groups", "\"name\":\"workers\",\"kind\":\"share\",\"state\":\"Empty\"");
+            console.await("/metrics", "share_group_count{state=\"Empty\"} 1", "num_partitions{state=\"active\"} 1");
+
+            String topic = console.await("/api/topics/tiered", "\"remoteBytes\":1200");
+            assertEquals(3, Long.parseLong(topic.replaceAll(".*?\"bytes\":(\\d+).*", "$1")) / RECORD_BYTES, topic);
+            assertTrue(console.get("/api/topics").contains("\"bytes\":1800"));
+        }
+    }
+
+    /// Accepts one job, rejects one and releases one.
+    private static void work(Server server, Admin admin, Producer producer) {
+        admin.createTopic(new Admin.NewTopic("jobs", 1, (short) 1, Map.of()), false);
+        admin.createTopic(new Admin.NewTopic("dlq.jobs", 1, (short) 1,
+                Map.of("errors.deadletterqueue.group.enable", "true")), false);
+        admin.alterConfigs(Admin.GROUP, "workers", List.of(
+                new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest"),
+                new Admin.ConfigOp("errors.deadletterqueue.topic.name", Admin.ConfigOp.SET, "dlq.jobs")));
+        var outcomes = List.of(AcknowledgeType.ACCEPT, AcknowledgeType.REJECT, AcknowledgeType.RELEASE);
+        for (int i = 0; i < outcomes.size(); i++) producer.send(Event.of("jobs", null, new byte[1])).join();
+        try (var worker = new KafkaShareConsumer<>(Map.<String, Object>of("group.id", "workers",
+                "bootstrap.servers", server.bootstrapServers(), "share.acknowledgement.mode", "explicit"),
+                new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            worker.subscribe(List.of("jobs"));
+            for (int done = 0; done < outcomes.size(); worker.commitSync()) {
+                for (var job : worker.poll(Duration.ofMillis(100))) {
+                    worker.acknowledge(job, outcomes.get((int) job.offset()));
+                    done++;
+                }
+            }
+        }
+    }
+}
