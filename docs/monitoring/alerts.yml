@@ -42,6 +42,26 @@ groups:
         for: 0m
         labels: {severity: critical}
         annotations: {summary: "Retention will delete records that group {{ $labels.subject }} has not consumed."}
+      - alert: NodeUnhealthy
+        expr: moldau_warning{rule="node-unhealthy"}
+        for: 0m
+        labels: {severity: critical}
+        annotations: {summary: "The node's health check fails. The node's log says why."}
+      - alert: TopicNotCreated
+        expr: max by (job, subject) (moldau_warning{rule="topic-not-created"})
+        for: 0m
+        labels: {severity: critical}
+        annotations: {summary: "A topic that clients wait for cannot be created. The node's log says why."}
+      - alert: UploadsFail
+        expr: moldau_warning{rule="uploads-fail"}
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Uploads to remote storage fail, so the local disk fills. The node's log says why."}
+      - alert: CompactionStopped
+        expr: moldau_warning{rule="compaction-stopped"}
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "A partition is no longer compacted. The node's log says why."}
       - alert: CertificateEnds
         expr: moldau_warning{rule="certificate-ends"}
         for: 0m

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ record HttpProbe(Server server) {
         while (true) {
             String said = get(path);
             if (Stream.of(texts).allMatch(said::contains)) return said;
-            if (System.nanoTime() - deadline > 0) return fail(path + " lacks one of " + String.join(", ", texts) + ": " + said);
+            if (System.nanoTime() - deadline > 0) return fail(path + " lacks one of " + List.of(texts) + ": " + said);
             Thread.sleep(100);
         }
     }

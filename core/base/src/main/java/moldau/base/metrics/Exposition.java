@@ -56,7 +56,7 @@ public final class Exposition {
         String name = name(metric);
         family(metric, name, readings);
         // The rules of Strimzi set such an ending apart.
-        if (metric.kind() == Metric.Kind.GAUGE && name.endsWith(PERCENT)) {
+        if (metric.kind() == Metric.Kind.GAUGE && name.endsWith(PERCENT) && !name.endsWith("_" + PERCENT)) {
             family(metric, name.substring(0, name.length() - PERCENT.length()) + "_" + PERCENT, readings);
         }
     }

@@ -121,7 +121,8 @@ final class ClusterApi {
             json.writeBooleanProperty("noController", outage.hasNoController());
             json.writeBooleanProperty("restricted", isRestricted);
             json.writeBooleanProperty("groupsPartial", groups.isPartial());
-            json.writeNumberProperty("lagging", groups.groups().stream().filter(each -> each.behindMs() > LATE_MS).count());
+            json.writeNumberProperty("lagging",
+                    groups.groups().stream().filter(each -> each.behindMs() > LATE_MS).count());
             json.writeNumberProperty("rising", groups.groups().stream().filter(GroupView.Row::isLagRising).count());
             json.writeNumberProperty("unmeasured",
                     groups.groups().stream().filter(each -> each.behindMs() < 0).count());

@@ -41,7 +41,9 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial
         /// A group that commits seldom has a lag like a saw's teeth, so the lag must also be at its highest.
         boolean isLagRising() {
             int last = trend.length - 1;
-            for (int i = last - RISING_MOMENTS; i < last; i++) if (trend[i] < 0 || trend[i + 1] <= trend[i]) return false;
+            for (int i = last - RISING_MOMENTS; i < last; i++) {
+                if (trend[i] < 0 || trend[i + 1] <= trend[i]) return false;
+            }
             return trend[last] - trend[last - RISING_MOMENTS] >= AXIS.stepMs()
                     && trend[last] == Arrays.stream(trend).max().orElseThrow();
         }
@@ -149,7 +151,7 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial
         }
         if ((records > 0 || hasUnknownEnd) && behindMs == 0) behindMs = Moments.UNKNOWN;
         trend[Moments.COUNT - 1] = behindMs;
-        return new Row(group.groupId(), group.groupType(), group.groupState(),
-                List.copyOf(topics), hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
+        return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
+                hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
     }
 }

@@ -71,16 +71,19 @@ public final class DoctorCommand {
         if (!isJson) {
             terminal.out().println();
             terminal.out().println(failed > 0 ? failed + (failed == 1 ? " check" : " checks") + " failed."
-                    : statuses.contains(Status.WARNING) ? "No check failed, but see the warnings." : "No check failed.");
+                    : statuses.contains(Status.WARNING) ? "No check failed, but see the warnings."
+                    : "No check failed.");
         }
         return failed > 0 ? Exit.FAILED : Exit.OK;
     }
 
     private void walkCluster(ConnectionCheck connections, Endpoint bootstrap, Outcome entry) {
-        List<Broker> brokers = entry.metadata().brokers().stream().sorted(Comparator.comparing(Broker::nodeId)).toList();
+        List<Broker> brokers = entry.metadata().brokers().stream()
+                .sorted(Comparator.comparing(Broker::nodeId)).toList();
         if (brokers.isEmpty()) {
-            print(CheckResult.failed("brokers", "The cluster lists no broker for this listener.", "Check that the"
-                    + " brokers have registered with the controller, and that advertised.listeners has this listener."));
+            print(CheckResult.failed("brokers", "The cluster lists no broker for this listener.",
+                    "Check that the brokers have registered with the controller, and that advertised.listeners has"
+                    + " this listener."));
         }
         List<Outcome> outcomes = atOnce(brokers, each -> connections.ofBroker(each.nodeId(), address(each), bootstrap));
         var reached = new TreeMap<Integer, Endpoint>();

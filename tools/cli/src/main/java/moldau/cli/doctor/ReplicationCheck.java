@@ -176,7 +176,9 @@ final class ReplicationCheck {
     private static Set<Integer> outOfSync(List<Topic> topics, Predicate<Partition> test) {
         var brokers = new TreeSet<Integer>();
         topics.stream().flatMap(topic -> topic.partitions().stream()).filter(test).forEach(each -> {
-            for (int id : each.replicaNodes()) if (each.leaderId() < 0 || !each.isrNodes().contains(id)) brokers.add(id);
+            for (int id : each.replicaNodes()) {
+                if (each.leaderId() < 0 || !each.isrNodes().contains(id)) brokers.add(id);
+            }
         });
         return brokers;
     }

@@ -71,7 +71,8 @@ class DoctorCommandTest {
         Map<String, String> wrong = Map.of("CONTAINER", "kafka.invalid:9092", "FOREIGN", lone.bootstrapServers(),
                 "UNMAPPED", "127.0.0.2:" + PORTS.get("UNMAPPED"));
         settings.put("listeners", join(protocols, name -> name + "://" + at(name)));
-        settings.put("advertised.listeners", join(protocols, name -> name + "://" + wrong.getOrDefault(name, at(name))));
+        settings.put("advertised.listeners",
+                join(protocols, name -> name + "://" + wrong.getOrDefault(name, at(name))));
         settings.put("listener.security.protocol.map", join(protocols, name -> name + ":" + protocols.get(name)));
         for (String each : List.of("password", "both")) {
             settings.put("listener.name." + each + ".plain.sasl.jaas.config", PLAIN + "user_alice=\"right\";");
@@ -145,7 +146,8 @@ class DoctorCommandTest {
             admin.groups().coordinator("group");
         }
         String json = Said.of("", List.of("doctor", "-b", at("GOOD"), "--timeout", "30", "-o", "json")).out();
-        assertTrue(json.contains("{\"step\":\"group coordinator\",\"status\":\"ok\",\"text\":\"All replicas of 2"), json);
+        assertTrue(json.contains("{\"step\":\"group coordinator\",\"status\":\"ok\",\"text\":\"All replicas of 2"),
+                json);
     }
 
     /// wurstmeister/kafka-docker#17: the broker advertises the name of its container.
