@@ -40,7 +40,7 @@ record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, Node
             all.add("The quorum has no active controller. A majority of the controllers"
                     + (quorum.voters().isEmpty() ? "" : " " + list(quorum.voters()))
                     + " must be running and reach each other. Until then, nothing can be created or reassigned,"
-                    + " failed leaders are not replaced, and this page shows the last metadata that its node received.");
+                    + " failed leaders are not replaced, and pages show the last metadata that this node received.");
         }
         if (!silent.isEmpty()) {
             all.add((silent.size() == 1 ? "Broker " : "Brokers ") + list(silent.keySet())
