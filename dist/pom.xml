@@ -10,7 +10,7 @@
   <artifactId>moldau-dist</artifactId>
   <packaging>pom</packaging>
   <name>moldau-dist</name>
-  <description>What is installed on a machine without sources: archives, a Debian package, an image, a repository.</description>
+  <description>What is installed on a machine without sources: archives, a Debian package, an image, a Helm chart, a repository.</description>
 
   <properties>
     <!-- The steps of dist/pack; all without any. -->

@@ -1,18 +1,9 @@
 # Sourced by `try`: the image, unpacked and started as an engine would, in the ways that Apache Kafka's image is used.
 
 image() {
-  local layout=$SCRATCH/image/layout volume=$SCRATCH/image/volume manifest config command
-  HOME_OF_MOLDAU=/opt/kafka
-  mkdir -p "$layout"
-  tar -xf "$PACKAGES"/*-image-*.tar -C "$layout"
-  (cd "$layout/blobs/sha256" && for each in *; do echo "$each  $each"; done | sha256sum --check --quiet)
-  manifest=$layout/$(jq -r '.manifests[0].digest' "$layout/index.json" | blob_files)
-  config=$layout/$(jq -r .config.digest "$manifest" | blob_files)
-  # What `docker load` reads names the same.
-  [ "$(jq -r '.[0] | .Config, .Layers[]' "$layout/manifest.json")" = "$(jq -r '.config.digest, .layers[].digest' "$manifest" | blob_files)" ]
-  USER_IDS=$(jq -r .config.User "$config")
-  mapfile -t VARIABLES < <(jq -r '.config.Env[]' "$config")
-  mapfile -t command < <(jq -r '.config.Cmd[]' "$config")
+  local volume=$SCRATCH/image/volume command
+  read_image
+  command=("${IMAGE_COMMAND[@]}")
 
   new_container first
   cp -a "$ROOT/var/lib/kafka/data" "$volume"
@@ -20,6 +11,7 @@ image() {
   has_fitting_caches
   start KAFKA_LOG_DIRS=/var/lib/kafka/data/logs "${command[@]}"
   tour
+  ! inside nc -z 127.0.0.2 9080 || fail "the console can be reached from outside without a password"
   inside sh -c 'nc -z localhost 9092 && /opt/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server localhost:9092' > /dev/null
   stop
   as_testcontainers
@@ -29,23 +21,51 @@ image() {
   mount --bind "$volume" "$ROOT/var/lib/kafka/data"
   cp "$ROOT/opt/kafka/config/server.properties" "$ROOT/mnt/shared/config"
   echo log.dirs=/var/lib/kafka/data/logs >> "$ROOT/mnt/shared/config/server.properties"
-  start "${command[@]}"
+  start KAFKA_MOLDAU_HTTP_PASSWORD=sesame "${command[@]}"
   has_the_tours_data
+  console_needs_password sesame
   stop
   echo "a new container with a mounted file goes on with the volume of the old"
   over_earlier_data /var/lib/kafka/data/logs "${command[@]}"
+}
+
+# Checks the image's archive, and takes the user, the variables and the command from its configuration.
+read_image() {
+  local config
+  HOME_OF_MOLDAU=/opt/kafka
+  LAYOUT=$SCRATCH/$TRIAL/layout
+  mkdir -p "$LAYOUT"
+  tar -xf "$PACKAGES"/*-image-*.tar -C "$LAYOUT"
+  (cd "$LAYOUT/blobs/sha256" && for each in *; do echo "$each  $each"; done | sha256sum --check --quiet)
+  MANIFEST=$LAYOUT/$(jq -r '.manifests[0].digest' "$LAYOUT/index.json" | blob_files)
+  config=$LAYOUT/$(jq -r .config.digest "$MANIFEST" | blob_files)
+  # What `docker load` reads names the same.
+  [ "$(jq -r '.[0] | .Config, .Layers[]' "$LAYOUT/manifest.json")" = "$(jq -r '.config.digest, .layers[].digest' "$MANIFEST" | blob_files)" ]
+  USER_IDS=$(jq -r .config.User "$config")
+  mapfile -t VARIABLES < <(jq -r '.config.Env[]' "$config")
+  mapfile -t IMAGE_COMMAND < <(jq -r '.config.Cmd[]' "$config")
 }
 
 blob_files() { sed 's|^sha256:|blobs/sha256/|'; }
 
 new_container() {
   local layer
-  ROOT=$SCRATCH/image/$1
+  ROOT=$SCRATCH/$TRIAL/$1
   mkdir "$ROOT"
-  for layer in $(jq -r '.layers[].digest' "$manifest" | blob_files); do
-    tar -xzpf "$layout/$layer" -C "$ROOT" --numeric-owner
+  for layer in $(jq -r '.layers[].digest' "$MANIFEST" | blob_files); do
+    tar -xzpf "$LAYOUT/$layer" -C "$ROOT" --numeric-owner
   done
   boot
+}
+
+# A published port arrives at another address than 127.0.0.1, under the name localhost.
+console_needs_password() {
+  local get=(wget -q -O /dev/null --header 'Host: localhost:9080')
+  await_line 'The console is at'
+  inside "${get[@]}" http://127.0.0.2:9080/login || fail "the console cannot be reached through a published port"
+  ! inside "${get[@]}" http://127.0.0.2:9080/subjects 2> /dev/null || fail "the console needs no password"
+  inside "${get[@]}" --header "Authorization: Basic $(printf %s "admin:$1" | base64)" http://127.0.0.2:9080/subjects \
+    || fail "the console does not take its password"
 }
 
 round_trip() { # options of the client...

@@ -29,7 +29,8 @@ import moldau.wire.message.DescribeConfigsResponse.Config;
 /// records that the others keep.
 final class InheritedSettings {
     private static final Pattern COPIED = Pattern.compile("(remote|rsm\\.config|rlmm\\.config|log|compression|group"
-            + "|offsets?|share|transaction|transactional|errors|moldau\\.(balance|warnings|undelete))(\\..*)?"
+            + "|offsets?|share|transaction|transactional|errors)\\..*"
+            + "|moldau\\.(balance|warnings|topic\\.undelete)(\\..*)?"
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
             + "|(auto\\.create\\.topics|delete\\.topic|unclean\\.leader\\.election)\\.enable");

@@ -1,0 +1,49 @@
+# The Helm hooks. Before a change, `hook before` moves the replicas off the brokers whose pods are about to go. After
+# it, `hook after` unregisters those brokers, and gives the users of the Secret their passwords.
+set -euo pipefail
+shopt -s nullglob
+printf '%s\n' "$ADMIN_PROPERTIES" > /tmp/admin.properties
+admin=(--command-config /tmp/admin.properties)
+servers=$(sed -n 's/^bootstrap.servers=//p' /tmp/admin.properties)
+export KAFKA_OPTS='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
+
+has_pod() { getent hosts "$SET_NAME-$1.$POD_DOMAIN" > /dev/null; }
+
+is_any_ready() {
+  local each
+  for each in ${servers//,/ }; do
+    ! timeout 10 wget -q -Y off -O /dev/null "http://${each%:*}:9404/ready" 2> /dev/null || return 0
+  done
+  return 1
+}
+
+# Prints the ids of this release's registered brokers that are to have no pod, the highest first.
+surplus_brokers() {
+  kafka-cluster.sh list-endpoints --include-fenced-brokers --bootstrap-server "$servers" "${admin[@]}" \
+    | awk '$2 == ENVIRON["SET_NAME"] "-" $1 "." ENVIRON["POD_DOMAIN"] && $1 >= ENVIRON["REPLICAS"] + 0 { print $1 }' \
+    | sort -rn
+}
+
+set_users() {
+  local file files=(/etc/moldau/users/*)
+  [ ${#files[@]} -gt 0 ] || return 0
+  until is_any_ready; do sleep 1; done
+  for file in "${files[@]}"; do moldau user add "${admin[@]}" --password-file "$file" -- "${file##*/}"; done
+}
+
+[ "$1" = before ] || set_users
+
+# A cluster that is down must still take the upgrade that repairs it, but not one that removes its pods.
+if ! is_any_ready || ! surplus=$(surplus_brokers); then
+  if [ "$1" = before ] && has_pod "$REPLICAS"; then
+    echo "the cluster does not respond, so broker $REPLICAS cannot be drained: repair it before you scale it down" >&2
+    exit 1
+  fi
+  exit 0
+fi
+
+for id in $surplus; do
+  # A broker that still runs would register again.
+  while [ "$1" = after ] && has_pod "$id"; do sleep 1; done
+  moldau broker remove "$id" --yes --if-exists "${admin[@]}"
+done

@@ -1,0 +1,38 @@
+# The init container: writes this pod's server.properties, and formats its volume if that is empty.
+set -euo pipefail
+file=/run/moldau/server.properties
+id=${POD_NAME##*-}
+host=$POD_NAME.$POD_DOMAIN
+address=$POD_IP
+[[ $address != *:* ]] || address=[$address]
+
+roles=broker
+listeners=CLIENT://$address:9092,INTERNAL://$address:9091
+advertised=CLIENT://$host:9092,INTERNAL://$host:9091
+if [ -n "$EXTERNAL_DOMAIN" ]; then
+  listeners+=,EXTERNAL://$address:9094
+  advertised+=,EXTERNAL://$POD_NAME.$EXTERNAL_DOMAIN:9094
+fi
+if ((id < CONTROLLERS)); then
+  roles+=,controller
+  listeners+=,CONTROLLER://$address:9093
+  advertised+=,CONTROLLER://$host:9093
+fi
+
+{
+  cat /etc/moldau/chart/server.properties
+  printf '\n%s' "node.id=$id" "process.roles=$roles" "listeners=$listeners" "advertised.listeners=$advertised" \
+    "moldau.metrics.listeners=http://$address:9404"
+  echo
+  ((id >= CONTROLLERS)) || echo controller.quorum.auto.join.enable=true
+  [ -z "${REGISTRY_SCHEME:-}" ] || echo "moldau.registry.listeners=$REGISTRY_SCHEME://$address:8081"
+} > "$file"
+
+options=(--cluster-id "$CLUSTER_ID")
+((id > 0)) || options+=(--founder "$POD_DOMAIN")
+[ -z "$RACK_LABEL" ] || options+=(--rack-label "$RACK_LABEL" --api-credentials /etc/moldau/api)
+[ ! -e /etc/moldau/tls/tls.crt ] || options+=(--certificate /etc/moldau/tls/tls.crt)
+# Options in these variables are meant for the node, such as an agent that opens a port.
+unset KAFKA_HEAP_OPTS KAFKA_JVM_PERFORMANCE_OPTS
+export KAFKA_OPTS='-Dsun.net.inetaddr.ttl=0 -Dsun.net.inetaddr.negative.ttl=0'
+exec moldau prepare-pod "$file" "${options[@]}"

@@ -1,0 +1,136 @@
+{{/*
+Refuses values that cannot work, before anything is changed. values.schema.json has already checked each value alone.
+Checks that use `lookup` need the API server, so `helm template` skips them.
+*/}}
+
+{{- define "moldau.check" -}}
+{{- include "moldau.checkSizes" . -}}
+{{- include "moldau.checkFeatures" . -}}
+{{- include "moldau.checkSettings" . -}}
+{{- include "moldau.checkSecrets" . -}}
+{{- include "moldau.checkRacks" . -}}
+{{- include "moldau.checkUnchanged" . -}}
+{{- end -}}
+
+{{- define "moldau.checkSizes" -}}
+{{- $replicas := int .Values.replicas -}}
+{{- $controllers := int .Values.controllers -}}
+{{- $factor := int .Values.replicationFactor -}}
+{{- $inSync := int .Values.minInSyncReplicas -}}
+{{- if gt (len (include "moldau.name" .)) 48 -}}
+  {{- fail "the release's name is too long: the names of pods and Services are made from it, and have at most 63 characters" -}}
+{{- else if eq (mod $controllers 2) 0 -}}
+  {{- fail (printf "controllers is %d, but must be odd: that many survive no more failures than %d" $controllers (sub $controllers 1)) -}}
+{{- else if gt $controllers $replicas -}}
+  {{- fail (printf "replicas is %d, but the %d controllers each need a pod" $replicas $controllers) -}}
+{{- else if gt $factor $replicas -}}
+  {{- fail (printf "replicationFactor is %d, but replicas gives only %d brokers, so no topic could be created" $factor $replicas) -}}
+{{- else if and (gt $inSync 1) (ge $inSync $factor) -}}
+  {{- fail (printf "minInSyncReplicas is %d, but must be below replicationFactor (%d), or every restart would reject writes" $inSync $factor) -}}
+{{- end -}}
+{{- $memory := dig "limits" "memory" "" .Values.resources | toString -}}
+{{- if and (regexMatch "^[0-9]+(m|Mi?)?$" $memory) (lt (regexFind "^[0-9]+" $memory | int64) (contains "M" $memory | ternary 256 256000000)) -}}
+  {{- fail (printf "resources.limits.memory is %s, but a node needs at least 256Mi" $memory) -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "moldau.checkFeatures" -}}
+{{- if and .Values.users.secretName (not .Values.tls.secretName) -}}
+  {{- fail "users.secretName needs tls.secretName, because nodes authenticate each other with that certificate" -}}
+{{- else if and .Values.external.domain (not .Values.users.secretName) -}}
+  {{- fail "external.domain needs users.secretName, or anyone who reaches the load balancers could read and delete all data" -}}
+{{- else if and .Values.schemaRegistry.enabled .Values.tls.secretName (not .Values.users.secretName) -}}
+  {{- fail "with TLS, schemaRegistry.enabled needs users.secretName, because the registry serves HTTPS only with authentication" -}}
+{{- else if and .Values.serviceMonitor.enabled (not (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) -}}
+  {{- fail "serviceMonitor.enabled needs the Prometheus Operator; give `helm template` the option --api-versions monitoring.coreos.com/v1" -}}
+{{- end -}}
+{{- range $label, $_ := include "moldau.selector" . | fromYaml -}}
+  {{- if hasKey $.Values.podLabels $label -}}
+    {{- fail (printf "podLabels cannot set %s, by which the Services find the pods" $label) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "moldau.checkSettings" -}}
+{{- $owned := dict
+  "(node|broker)\\.id|process\\.roles|controller\\.quorum\\.(voters|bootstrap\\.servers|auto\\.join\\.enable)" "it follows from the value controllers"
+  "(advertised\\.)?listeners|listener\\.security\\.protocol\\.map|(controller\\.listener\\.names|inter\\.broker\\.listener\\.name)|security\\.inter\\.broker\\.protocol" "the chart's Services depend on it; see the values tls, users and external"
+  "moldau\\.(metrics|registry)\\.listeners" "the chart's probes and Services depend on it"
+  "(metadata\\.)?log\\.dirs?" "data outside the pod's volume would be lost"
+  "broker\\.rack" "all brokers would be in one rack; set racks.nodeLabel"
+  "default\\.replication\\.factor" "set replicationFactor"
+  "min\\.insync\\.replicas" "set minInSyncReplicas"
+  "super\\.users" "set users.superUsers"
+  "ssl\\.(key|trust)store\\..*" "set tls.secretName" -}}
+{{- $given := dict -}}
+{{- range include "moldau.properties" (list "" .Values.config) | splitList "\n" -}}
+  {{- $_ := set $given (splitList "=" . | first) "config" -}}
+{{- end -}}
+{{- range .Values.extraEnv -}}
+  {{- if hasPrefix "KAFKA_" .name -}}
+    {{- $_ := set $given (.name | trimPrefix "KAFKA_" | trimPrefix "CFG_" | lower | replace "_" ".") "extraEnv" -}}
+  {{- end -}}
+{{- end -}}
+{{- range $key, $where := $given -}}
+  {{- range $pattern, $why := $owned -}}
+    {{- if regexMatch (printf "^(%s)$" $pattern) $key -}}
+      {{- fail (printf "%s cannot set %s: %s" $where $key $why) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A Secret that does not exist yet is no error: cert-manager may be about to create it, and pods wait for it. */}}
+{{- define "moldau.checkSecrets" -}}
+{{- with $name := .Values.tls.secretName -}}
+  {{- with $secret := lookup "v1" "Secret" $.Release.Namespace $name -}}
+    {{- range list "tls.crt" "tls.key" "ca.crt" -}}
+      {{- if not (dig "data" . "" $secret) -}}
+        {{- fail (printf "tls.secretName names the Secret %s, which lacks the key %s" $name .) -}}
+      {{- end -}}
+    {{- end -}}
+    {{- if not (index $secret.data "tls.key" | b64dec | contains "BEGIN PRIVATE KEY") -}}
+      {{- fail (printf "tls.key in the Secret %s is not an unencrypted PKCS#8 key: convert it with `openssl pkcs8 -topk8 -nocrypt`, or set privateKey.encoding to PKCS8 in cert-manager" $name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- with $name := .Values.users.secretName -}}
+  {{- range $user, $password := dig "data" dict (lookup "v1" "Secret" $.Release.Namespace $name) -}}
+    {{- if not ($password | b64dec | trim) -}}
+      {{- fail (printf "the user %s has an empty password in the Secret %s" $user $name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Only an installation is refused. An upgrade must remain possible while a zone is down. */}}
+{{- define "moldau.checkRacks" -}}
+{{- if and .Values.racks.nodeLabel .Release.IsInstall -}}
+  {{- with (lookup "v1" "Node" "" "").items -}}
+    {{- $racks := list -}}
+    {{- range . }}{{ $racks = append $racks (dig "metadata" "labels" $.Values.racks.nodeLabel "" .) }}{{ end -}}
+    {{- $count := $racks | compact | uniq | len -}}
+    {{- if lt $count (int $.Values.racks.minimum) -}}
+      {{- fail (printf "the Kubernetes nodes have %d different values of the label %s, but racks.minimum is %d" $count $.Values.racks.nodeLabel (int $.Values.racks.minimum)) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "moldau.checkUnchanged" -}}
+{{- $why := dict
+  "controllers" "the pods' roles were decided when their volumes were formatted"
+  "clusterId" "the volumes belong to that cluster"
+  "clusterDomain" "the quorum knows its voters by their DNS names"
+  "minInSyncReplicas" "the cluster has stored it; change it with kafka-configs.sh --entity-type brokers --entity-default"
+  "tls" "restarted pods could not talk to the others"
+  "persistence.size" "Kubernetes does not allow it in a StatefulSet; enlarge each PersistentVolumeClaim instead"
+  "persistence.storageClass" "Kubernetes does not allow it in a StatefulSet" -}}
+{{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "moldau.name" .) -}}
+{{- $before := dig "metadata" "annotations" "moldau.dev/fixed-values" "{}" $installed | fromJson -}}
+{{- range $key, $value := include "moldau.fixed" . | fromYaml -}}
+  {{- if and (hasKey $before $key) (ne (get $before $key) $value) -}}
+    {{- fail (printf "%s cannot change from %q to %q: %s" $key (get $before $key) $value (get $why $key)) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,77 @@
+{{/*
+The settings of nodes and of administrative clients. Nothing here may depend on `replicas`, because scaling would then
+restart every pod.
+*/}}
+
+{{/* Lines of a properties file. `--set config.a.b=1` makes nested maps, so they are flattened. Takes a prefix and a map. */}}
+{{- define "moldau.properties" -}}
+{{- range $name, $value := index . 1 -}}
+{{- $key := print (index $ 0) $name -}}
+{{- if not (regexMatch "^[A-Za-z0-9._-]+$" $key) -}}
+{{- fail (printf "config has the key %q, which is not the name of a setting" $key) -}}
+{{- else if kindIs "map" $value -}}
+{{- include "moldau.properties" (list (print $key ".") $value) -}}
+{{- else if kindIs "invalid" $value -}}
+{{- else if and (kindIs "float64" $value) (gt (float64 $value) 9e15) -}}
+{{- fail (printf "config.%s is too large for a number in YAML: put it in quotes" $key) -}}
+{{- else -}}
+{{- $text := kindIs "string" $value | ternary $value (toJson $value) -}}
+{{- if kindIs "slice" $value }}{{ $text = join "," $value }}{{ end -}}
+{{ $key }}={{ $text | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* scripts/prepare.sh adds the lines that differ between pods. */}}
+{{- define "moldau.serverProperties" -}}
+{{- $nodes := empty .Values.tls.secretName | ternary "PLAINTEXT" "SSL" -}}
+{{- $clients := empty .Values.users.secretName | ternary $nodes "SASL_SSL" -}}
+log.dirs=/var/lib/kafka/data/logs
+listener.security.protocol.map=CLIENT:{{ $clients }},EXTERNAL:{{ $clients }},INTERNAL:{{ $nodes }},CONTROLLER:{{ $nodes }}
+inter.broker.listener.name=INTERNAL
+controller.listener.names=CONTROLLER
+controller.quorum.bootstrap.servers={{ include "moldau.controllers" (list . 9093) }}
+# A node waits for the quorum instead of exiting, so that a lost majority does not restart the remaining pods.
+initial.broker.registration.timeout.ms=2147483647
+default.replication.factor={{ .Values.replicationFactor }}
+min.insync.replicas={{ .Values.minInSyncReplicas }}
+offsets.topic.replication.factor={{ .Values.replicationFactor }}
+transaction.state.log.replication.factor={{ .Values.replicationFactor }}
+transaction.state.log.min.isr={{ .Values.minInSyncReplicas }}
+share.coordinator.state.topic.replication.factor={{ .Values.replicationFactor }}
+share.coordinator.state.topic.min.isr={{ .Values.minInSyncReplicas }}
+rlmm.config.remote.log.metadata.topic.min.isr={{ .Values.minInSyncReplicas }}
+auto.create.topics.enable=false
+moldau.balance=act
+moldau.topic.undelete.hours=24
+{{- if .Values.tls.secretName }}
+ssl.keystore.type=PEM
+ssl.keystore.location=/run/moldau/keystore.pem
+ssl.truststore.type=PEM
+ssl.truststore.location=/etc/moldau/tls/ca.crt
+listener.name.internal.ssl.client.auth=required
+listener.name.controller.ssl.client.auth=required
+{{- end }}
+{{- if .Values.users.secretName }}
+sasl.enabled.mechanisms=SCRAM-SHA-512
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+super.users={{ range $i, $user := .Values.users.superUsers }}{{ if $i }};{{ end }}User:{{ $user }}{{ end }}
+{{- end }}
+# The value config follows. Of two lines with one key, the later one counts.
+{{ include "moldau.properties" (list "" .Values.config) }}
+{{- end -}}
+
+{{/* With these settings, a command has the permissions of a node. */}}
+{{- define "moldau.adminProperties" -}}
+bootstrap.servers={{ include "moldau.controllers" (list . 9091) }}
+{{- if .Values.tls.secretName }}
+config.providers=dir
+config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
+security.protocol=SSL
+ssl.keystore.type=PEM
+ssl.keystore.key=${dir:/etc/moldau/tls:tls.key}
+ssl.keystore.certificate.chain=${dir:/etc/moldau/tls:tls.crt}
+ssl.truststore.type=PEM
+ssl.truststore.location=/etc/moldau/tls/ca.crt
+{{- end }}
+{{- end -}}

@@ -1,0 +1,65 @@
+{{- /*
+Two Jobs run scripts/hook.sh around every change. They carry their script and settings themselves, because the release's
+ConfigMap can be older than they are, or missing.
+*/ -}}
+{{- $name := include "moldau.name" . -}}
+{{- $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-upgrade,post-rollback" -}}
+{{- if .Values.users.secretName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
+{{- range $step, $when := $events }}
+{{- with $ }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-{{ $step }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "moldau.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/hook: {{ $when }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+spec:
+  # A drain that is refused would be refused again. The second Job may lose its broker to the rolling update.
+  backoffLimit: {{ eq $step "before" | ternary 0 3 }}
+  template:
+    metadata:
+      {{- $labels := include "moldau.labels" . | fromYaml | merge (dict "app.kubernetes.io/component" "hook") }}
+      labels: {{ merge $labels .Values.podLabels | toJson }}
+    spec:
+      {{- include "moldau.pod" . | nindent 6 }}
+      restartPolicy: Never
+      containers:
+        - name: hook
+          {{- include "moldau.image" . | nindent 10 }}
+          resources:
+            requests: {cpu: 100m, memory: 256Mi}
+            limits: {memory: 512Mi}
+          command:
+            - bash
+            - -c
+            - |
+              {{- .Files.Get "scripts/hook.sh" | replace "$" "$$" | nindent 14 }}
+            - hook
+            - {{ $step }}
+          env:
+            - {name: SET_NAME, value: {{ $name }}}
+            - {name: POD_DOMAIN, value: {{ include "moldau.domain" . | quote }}}
+            - {name: REPLICAS, value: {{ quote .Values.replicas }}}
+            - {name: ADMIN_PROPERTIES, value: {{ include "moldau.adminProperties" . | quote }}}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            {{- if .Values.tls.secretName }}
+            - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
+            {{- end }}
+            {{- if and .Values.users.secretName (eq $step "after") }}
+            - {name: users, mountPath: /etc/moldau/users, readOnly: true}
+            {{- end }}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        {{- with .Values.tls.secretName }}
+        - {name: tls, secret: {secretName: {{ quote . }}, optional: {{ eq $step "before" }}}}
+        {{- end }}
+        {{- if and .Values.users.secretName (eq $step "after") }}
+        - {name: users, secret: {secretName: {{ quote .Values.users.secretName }}}}
+        {{- end }}
+{{- end }}
+{{- end }}

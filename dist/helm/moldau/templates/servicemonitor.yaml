@@ -1,0 +1,15 @@
+{{- if .Values.serviceMonitor.enabled -}}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: {{ include "moldau.name" . }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{ include "moldau.labels" . | fromYaml | merge (deepCopy .Values.serviceMonitor.labels) | toJson }}
+spec:
+  # The supplied alerts and dashboards expect the job to be named moldau.
+  jobLabel: app.kubernetes.io/name
+  selector:
+    matchLabels: {{- include "moldau.selector" . | nindent 6 }}
+  endpoints:
+    - {port: metrics, path: /metrics, interval: {{ .Values.serviceMonitor.interval }}}
+{{- end }}

@@ -1,0 +1,167 @@
+{{- include "moldau.check" . -}}
+{{- $name := include "moldau.name" . -}}
+{{- $hasTls := not (empty .Values.tls.secretName) -}}
+{{- $period := int .Values.probes.periodSeconds -}}
+# One StatefulSet holds controllers and brokers. Kubernetes would update two sets at once, and so stop two brokers.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "moldau.labels" . | nindent 4 }}
+  annotations:
+    moldau.dev/fixed-values: {{ include "moldau.fixed" . | fromYaml | toJson | quote }}
+spec:
+  replicas: {{ .Values.replicas }}
+  serviceName: {{ $name }}-pods
+  # No pod is ready without a majority of the controllers, so all start together. Updates still go one at a time.
+  podManagementPolicy: Parallel
+  updateStrategy: {type: RollingUpdate}
+  selector:
+    matchLabels: {{- include "moldau.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{ include "moldau.selector" . | fromYaml | merge (deepCopy .Values.podLabels) | toJson }}
+      {{- $checksum := include (print .Template.BasePath "/configmap.yaml") . | sha256sum }}
+      annotations: {{ merge (dict "moldau.dev/settings" $checksum) .Values.podAnnotations | toJson }}
+    spec:
+      {{- include "moldau.pod" . | nindent 6 }}
+      serviceAccountName: {{ $name }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      affinity: {{ toJson .Values.affinity }}
+      # After the wait, a node has five minutes to flush its logs.
+      terminationGracePeriodSeconds: {{ add .Values.stopWaitSeconds 330 }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "moldau.selector" . | nindent 14 }}
+        {{- with .Values.racks.nodeLabel }}
+        # The controllers must be spread by themselves, or one rack could hold their majority.
+        - topologyKey: {{ quote . }}
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {{- include "moldau.selector" $ | nindent 14 }}
+            matchExpressions:
+              - key: apps.kubernetes.io/pod-index
+                operator: In
+                values: {{ until (int $.Values.controllers) | toStrings | toJson }}
+        {{- if ne . "kubernetes.io/hostname" }}
+        - topologyKey: {{ quote . }}
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "moldau.selector" $ | nindent 14 }}
+        {{- end }}
+        {{- end }}
+      initContainers:
+        - name: prepare
+          command: [bash, /etc/moldau/chart/prepare.sh]
+          {{- include "moldau.nodeContainer" . | nindent 10 }}
+            {{- if .Values.racks.nodeLabel }}
+            - {name: api-credentials, mountPath: /etc/moldau/api, readOnly: true}
+            {{- end }}
+      containers:
+        - name: moldau
+          command: [bash, /etc/moldau/chart/start.sh]
+          {{- include "moldau.nodeContainer" . | nindent 10 }}
+          ports:
+            - {name: internal, containerPort: 9091}
+            - {name: client, containerPort: 9092}
+            - {name: controller, containerPort: 9093}
+            - {name: metrics, containerPort: 9404}
+            {{- if .Values.external.domain }}
+            - {name: external, containerPort: 9094}
+            {{- end }}
+            {{- if .Values.schemaRegistry.enabled }}
+            - {name: registry, containerPort: 8081}
+            {{- end }}
+          # /live depends on no other node. /health would restart every pod when the quorum is lost.
+          startupProbe:
+            httpGet: {path: /live, port: metrics}
+            periodSeconds: {{ $period }}
+            timeoutSeconds: 10
+            failureThreshold: {{ div .Values.probes.startupSeconds $period }}
+          livenessProbe:
+            httpGet: {path: /live, port: metrics}
+            periodSeconds: 10
+            timeoutSeconds: 10
+            failureThreshold: 6
+            terminationGracePeriodSeconds: 60
+          # /ready waits until the node's replicas are in sync, and a rolling update waits for /ready.
+          readinessProbe:
+            httpGet: {path: /ready, port: metrics}
+            periodSeconds: {{ $period }}
+            timeoutSeconds: 10
+            failureThreshold: 3
+          {{- if .Values.stopWaitSeconds }}
+          lifecycle:
+            preStop:
+              exec:
+                command: [bash, /etc/moldau/chart/before-stop.sh, {{ int .Values.stopWaitSeconds | quote }}]
+          {{- end }}
+      volumes:
+        - {name: chart, configMap: {name: {{ $name }}}}
+        - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
+        - {name: tmp, emptyDir: {}}
+        {{- if $hasTls }}
+        - {name: tls, secret: {secretName: {{ quote .Values.tls.secretName }}}}
+        {{- end }}
+        {{- if .Values.racks.nodeLabel }}
+        # Only the init container gets a token.
+        - name: api-credentials
+          projected:
+            sources:
+              - serviceAccountToken: {path: token, expirationSeconds: 600}
+              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+        {{- end }}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ quote .Values.persistence.size }}}
+
+{{- /* What both containers of a pod have. It ends with the mounts, so that a caller can add one. */ -}}
+{{- define "moldau.nodeContainer" -}}
+{{ include "moldau.image" . }}
+resources: {{ toJson .Values.resources }}
+envFrom: {{ toJson .Values.extraEnvFrom }}
+env:
+  - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+  - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+  - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+  - {name: POD_DOMAIN, value: {{ include "moldau.domain" . | quote }}}
+  - {name: CLUSTER_ID, value: {{ include "moldau.clusterId" . | quote }}}
+  - {name: CONTROLLERS, value: {{ quote .Values.controllers }}}
+  - {name: RACK_LABEL, value: {{ quote .Values.racks.nodeLabel }}}
+  - {name: EXTERNAL_DOMAIN, value: {{ quote .Values.external.domain }}}
+  {{- if .Values.schemaRegistry.enabled }}
+  - {name: REGISTRY_SCHEME, value: {{ empty .Values.users.secretName | ternary "http" "https" }}}
+  {{- end }}
+  {{- range .Values.extraEnv }}
+  - {{ toJson . }}
+  {{- end }}
+volumeMounts:
+  - {name: data, mountPath: /var/lib/kafka/data}
+  - {name: chart, mountPath: /etc/moldau/chart, readOnly: true}
+  - {name: run, mountPath: /run/moldau}
+  - {name: tmp, mountPath: /tmp}
+  {{- if .Values.tls.secretName }}
+  - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
+  {{- end }}
+  {{- range .Values.extraVolumeMounts }}
+  - {{ toJson . }}
+  {{- end }}
+{{- end }}

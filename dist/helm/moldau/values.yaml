@@ -1,0 +1,96 @@
+image:
+  # Moldau publishes no image. Push the one that you built to your own registry.
+  repository: moldau
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of Secrets.
+  pullSecrets: []
+
+# The number of pods. Each one is a broker. Change it with `helm upgrade`, which drains the brokers that go.
+replicas: 3
+# The first pods are also controllers. An odd number, which cannot change later.
+controllers: 3
+# The defaults of new topics, including the internal ones.
+replicationFactor: 3
+minInSyncReplicas: 2
+# The default is derived from the namespace and the release's name. It cannot change later.
+clusterId: ""
+clusterDomain: cluster.local
+
+# Further settings of all nodes, as in server.properties, such as `log.retention.hours: 72`.
+config: {}
+
+racks:
+  # The label of Kubernetes nodes that becomes broker.rack, such as topology.kubernetes.io/zone.
+  nodeLabel: ""
+  # The installation is refused if the nodes have fewer different values of that label.
+  minimum: 3
+
+tls:
+  # A Secret with tls.crt, tls.key (PKCS#8) and ca.crt. It encrypts all listeners, and nodes authenticate each other
+  # with it. TLS cannot be turned on or off later.
+  secretName: ""
+
+users:
+  # A Secret with one key for each user, whose value is the password. It turns on SCRAM-SHA-512 and ACLs.
+  secretName: ""
+  # These users need no ACLs.
+  superUsers: [admin]
+
+external:
+  # Gives each broker a LoadBalancer Service, which it advertises as POD.DOMAIN:9094. Needs users.
+  domain: ""
+  annotations: {}
+
+schemaRegistry:
+  # Serves the schema registry on port 8081. With TLS, it needs users.
+  enabled: false
+
+persistence:
+  # Neither value can change later, but you can enlarge the claims themselves.
+  size: 20Gi
+  storageClass: ""
+
+# The node sizes its heap by the memory limit.
+resources:
+  requests: {cpu: 500m, memory: 2Gi}
+  limits: {memory: 2Gi}
+
+probes:
+  periodSeconds: 5
+  # How long a node may take to open its log directories.
+  startupSeconds: 1800
+
+# How long a pod that is asked to stop waits until the cluster can spare it. 0 turns the wait off.
+stopWaitSeconds: 300
+
+serviceMonitor:
+  # Needs the Prometheus Operator.
+  enabled: false
+  interval: 30s
+  labels: {}
+
+serviceAccount:
+  # For example, the cloud role with which nodes reach remote storage.
+  annotations: {}
+
+podAnnotations: {}
+podLabels: {}
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+
+# KAFKA_* variables are settings too. Use them for values from Secrets.
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
