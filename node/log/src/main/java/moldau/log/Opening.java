@@ -290,9 +290,9 @@ final class Opening {
     private boolean rescan(int i) {
         Segment segment = segments.get(i);
         int size = segment.size(bench);
-        // The snapshot that the recovery began with is durable. Written anew it would not be, and no flush covers it.
-        boolean isKept = segment.baseOffset == producersAsOf && snapshots.has(segment.baseOffset);
-        if (i > 0 && !isKept) snapshots.write(disk, segment.baseOffset, producers);
+        // No flush covers the snapshot of the segment that the recovery begins with, so it is never written here. One
+        // that exists is durable, and a tiered log that needs a missing one has a flush write it.
+        if (segment.baseOffset != producersAsOf) snapshots.write(disk, segment.baseOffset, producers);
         segment.beginRebuild(bench);
         BatchScan scan = bench.scan.over(
             bench.reading(segment.log), 0, size, bench.scan.windowBytesMax());

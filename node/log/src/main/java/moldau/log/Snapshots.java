@@ -52,6 +52,7 @@ final class Snapshots {
     /// same.
     void write(Disk disk, long offset, Producers producers) {
         if (write(disk, path(offset), ProducerSnapshot.encode(producers))) offsets.add(offset);
+        else offsets.remove(offset);
     }
 
     /// @return null if none is owed
@@ -70,15 +71,16 @@ final class Snapshots {
         owed = null;
     }
 
-    /// @return false if the disk is full
+    /// @return false if the disk is full; no file is left then, because the next opening would count it as a snapshot
     static boolean write(Disk disk, Path path, ByteBuffer bytes) {
         try (Disk.File file = disk.open(path, Disk.Mode.CREATE)) {
             file.write(0, bytes);
             return true;
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-            return false;
         }
+        if (disk.exists(path)) disk.delete(path);
+        return false;
     }
 
     /// Fills `into` from the newest good snapshot at most at `offset`; bad ones are deleted.

@@ -32,6 +32,8 @@ import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static moldau.log.Written.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -491,6 +493,35 @@ final class TieredLogTest {
         disk.cutPower(new Chance(1, "power", 0));
         Log reopened = Written.reopened(disk, log.settings(), OpeningHints.unclean(nowMs));
         assertTrue(reopened.producers().hasOpenTransaction(5, (short) 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestartDoesNotTrustASnapshotThatAFullDiskRefused(boolean isClean) {
+        log.settings(TIERED.withTiering(new Tiering(true, true, false, 1, -1, 0, -1)));
+        append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
+        log.roll(nowMs);
+        disk.delete(log.snapshots.path(1));
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes());
+        log.snapshots.write(disk, 1, log.producers());
+        disk.ills().heal();
+        append("k=2", Head.DEFAULT);
+        Written.close(log);
+        log = Written.reopened(disk, log.settings(), new OpeningHints(isClean, 2, 0, 2, nowMs));
+        log.tier().copiedEnd(1);
+        nowMs += 1000;
+        for (int i = 0; i < 2; i++) {
+            Written.flush(log);
+            log.removeOld(nowMs);
+        }
+
+        assertEquals(1, log.startOffset());
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk after = disk.copy();
+            after.cutPower(new Chance(seed, "power", 0));
+            Log reopened = Written.reopened(after, log.settings(), OpeningHints.unclean(nowMs));
+            assertTrue(reopened.producers().hasOpenTransaction(5, (short) 0));
+        }
     }
 
     @Test
