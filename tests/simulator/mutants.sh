@@ -68,9 +68,12 @@ build_tests() { # MODULE...
 }
 
 run_test() { # CLASSES MODULE CLASS: prints JUnit's summary; fails unless every test of the class passed
+  local classes=$1
+  # With the command in its jar, system tests would start their nodes from that jar, and so without the mutant.
+  [ "$2" != tests/system ] || classes+=:$MOLDAU_HOME/tools/cli/target/classes
   # shellcheck disable=SC2086
   (cd "$2" && "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -Xmx1g -XX:+UseSerialGC \
-    -cp "$1:target/test-classes:target/classes:$(cat target/test.classpath):$junit" \
+    -cp "$classes:target/test-classes:target/classes:$(cat target/test.classpath):$junit" \
     org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details=summary \
     --fail-fast --fail-if-no-tests --include-classname '.*' --select-class "$3" 2>&1 < /dev/null)
 }
