@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
@@ -114,6 +115,34 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public boolean hasField(String name) {
         return schema.getType() == Schema.Type.RECORD && schema.getField(name) != null;
+    }
+
+    @Override
+    public Map<String, FieldType> fields(String message) {
+        var fields = new LinkedHashMap<String, FieldType>();
+        if (schema.getType() != Schema.Type.RECORD) return fields;
+        for (Schema.Field each : schema.getFields()) {
+            boolean isRequired = !each.hasDefaultValue() && !each.schema().isNullable();
+            fields.put(each.name(), new FieldType(kind(each.schema()), isRequired));
+        }
+        return fields;
+    }
+
+    private static FieldType.Kind kind(Schema type) {
+        if (type.getLogicalType() instanceof LogicalTypes.Decimal) return FieldType.Kind.NUMBER;
+        return switch (type.getType()) {
+            // A time is given as a text or as a number.
+            case INT, LONG -> type.getLogicalType() == null ? FieldType.Kind.NUMBER : FieldType.Kind.ANY;
+            case FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
+            case BOOLEAN -> FieldType.Kind.BOOLEAN;
+            case RECORD, ARRAY, MAP -> FieldType.Kind.STRUCTURE;
+            case UNION -> {
+                List<FieldType.Kind> kinds = type.getTypes().stream().filter(each -> !each.isNullable())
+                        .map(AvroSchema::kind).distinct().toList();
+                yield kinds.size() == 1 ? kinds.getFirst() : FieldType.Kind.ANY;
+            }
+            default -> FieldType.Kind.TEXT;
+        };
     }
 
     @Override

@@ -158,6 +158,26 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public Map<String, FieldType> fields(String message) {
+        JsonKeywords keywords = JsonKeywords.of(tree);
+        var fields = new LinkedHashMap<String, FieldType>();
+        keywords.map("properties").forEach((name, property) ->
+                fields.put(name, new FieldType(kind(property), keywords.list("required").contains(name))));
+        return fields;
+    }
+
+    private static FieldType.Kind kind(Object property) {
+        List<?> types = JsonKeywords.of(property).types().stream().filter(each -> !"null".equals(each)).toList();
+        return switch (types.size() == 1 ? String.valueOf(types.getFirst()) : "") {
+            case "string" -> FieldType.Kind.TEXT;
+            case "number", "integer" -> FieldType.Kind.NUMBER;
+            case "boolean" -> FieldType.Kind.BOOLEAN;
+            case "array", "object" -> FieldType.Kind.STRUCTURE;
+            default -> FieldType.Kind.ANY;
+        };
+    }
+
+    @Override
     public Object decode(ByteBuffer payload) {
         return PlainJson.read(StandardCharsets.UTF_8.decode(payload).toString());
     }

@@ -2,6 +2,7 @@ package moldau.registry.format;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 
 /// A schema that its format's library has understood, with all that it refers to. For any thread.
 ///
@@ -55,6 +56,13 @@ public interface ParsedSchema {
 
     /// Whether its outermost record, object or messages have a field of this name.
     boolean hasField(String name);
+
+    /// The fields of its outermost record, object or message, by name; empty if it declares none.
+    ///
+    /// @param message of Protobuf; null for the first
+    default Map<String, FieldType> fields(String message) {
+        return Map.of();
+    }
 
     /// Whether all of it is one string of Avro, as keys often are: people write that without quotes.
     default boolean isString() {

@@ -3,6 +3,7 @@ package moldau.registry.format;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -102,6 +103,29 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public boolean hasField(String name) {
         return file.getMessageTypes().stream().anyMatch(each -> each.findFieldByName(name) != null);
+    }
+
+    @Override
+    public Map<String, FieldType> fields(String name) {
+        Descriptor type = name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
+        var fields = new LinkedHashMap<String, FieldType>();
+        if (type == null) return fields;
+        for (FieldDescriptor each : type.getFields()) {
+            fields.put(each.getName(), new FieldType(kind(each), each.isRequired()));
+        }
+        return fields;
+    }
+
+    private static FieldType.Kind kind(FieldDescriptor field) {
+        if (field.isRepeated()) return FieldType.Kind.STRUCTURE;
+        return switch (field.getJavaType()) {
+            case INT, LONG, FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
+            case BOOLEAN -> FieldType.Kind.BOOLEAN;
+            // Google's own messages, such as Timestamp, are single values in JSON.
+            case MESSAGE -> field.getMessageType().getFullName().startsWith("google.protobuf.")
+                    ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
+            default -> FieldType.Kind.TEXT;
+        };
     }
 
     @Override

@@ -60,6 +60,16 @@ public final class RecordDecoder {
         return decode(record, record.value(), SchemaMark.VALUE);
     }
 
+    /// The decoded record, for reading its fields.
+    public RecordFields fields(Received record) {
+        return new RecordFields(searchable(record, key(record), value(record)));
+    }
+
+    /// The schema of the key or value that was decoded last; null if there is none.
+    public ParsedSchema lastSchema() {
+        return schemas.isEmpty() ? null : schemas.lastEntry().getValue().schema;
+    }
+
     /// The record with text in the place of what was decoded.
     public static Received readable(Received record, Decoded key, Decoded value) {
         return with(record, key, value, Decoded.Text::text);

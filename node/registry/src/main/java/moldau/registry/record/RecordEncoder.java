@@ -1,5 +1,7 @@
 package moldau.registry.record;
 
+import java.util.Map;
+import moldau.registry.format.FieldType;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
@@ -13,6 +15,11 @@ import moldau.wire.batch.SchemaMark;
 public interface RecordEncoder {
     /// @throws IllegalArgumentException saying where it does not fit
     byte[] encode(String json);
+
+    /// The outermost fields that its schema declares; empty if it has no schema.
+    default Map<String, FieldType> fields() {
+        return Map.of();
+    }
 
     /// @param schema `SUBJECT` for its latest version, `SUBJECT@3`, or an id
     /// @param message of Protobuf; null for the first
@@ -31,6 +38,16 @@ public interface RecordEncoder {
     private static RecordEncoder of(RegistryClient registry, int id, SchemaDefinition definition, String context,
             String message) {
         ParsedSchema parsed = registry.parse(definition, context);
-        return json -> SchemaMark.before(id, parsed.encode(parsed.isString() ? json : PlainJson.read(json), message));
+        return new RecordEncoder() {
+            @Override
+            public byte[] encode(String json) {
+                return SchemaMark.before(id, parsed.encode(parsed.isString() ? json : PlainJson.read(json), message));
+            }
+
+            @Override
+            public Map<String, FieldType> fields() {
+                return parsed.fields(message);
+            }
+        };
     }
 }

@@ -1,139 +1,145 @@
 package moldau.registry.record;
 
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Printable;
 import moldau.client.Received;
 import moldau.registry.json.PlainJson;
-import moldau.wire.batch.Header;
 
-/// Which records are looked for: words, or comparisons, joined by `and`.
+/// Which records are looked for: words or comparisons, joined by `and` and `or`. For one thread.
 ///
 /// ```
 ///   paid                                         anywhere in key or value
-///   value.country = "DE" and value.total > 100
-///   key contains "order-" and header.source != "web"
+///   country = "DE" and total > 100
+///   key contains "order-" or header.source != "web"
+///   _timestamp > now-15m and shipped <= 2026-03-01
 /// ```
-public final class Where {
+public final class Where implements Predicate<Received> {
+    private static final String NAME = "`[^`]+`|(?:key|value|header)\\.[^\\s=<>!]+|[\\p{L}_@$][\\p{L}\\p{N}_@$.-]*";
     private static final Pattern COMPARISON = Pattern.compile(
-            "\\s*(partition|offset|(?:key|value)(?:\\.[^\\s=<>!]+)?|header\\.[^\\s=<>!]+)"
-                    + "\\s*(!=|>=|<=|=|>|<|contains\\b)\\s*(.+?)\\s*", Pattern.DOTALL);
-    private static final Pattern AND =
-            Pattern.compile("\\s+and\\s+(?=([^\"]*\"[^\"]*\")*[^\"]*$)", Pattern.CASE_INSENSITIVE);
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
+            "(" + NAME + ")(?:\\s*(==|<>|!=|>=|<=|=|>|<)|\\s+((?i:contains))\\b)\\s*(.+)", Pattern.DOTALL);
+    /// What people write when they mean a comparison that does not exist here.
+    private static final Pattern OTHER_SYNTAX = Pattern.compile("(?is)(?:not\\s|[(!])[^\"']*[=<>].*"
+            + "|(?:" + NAME + ")\\s*(?:[=<>~]|![=~]).*|[\\p{L}_][\\p{L}\\p{N}_ ]*\\s[=<>!]+\\s.*"
+            + "|(?:" + NAME + ")\\s+(?:not\\s+)?(?:i?like\\s+[\"'].*|in\\s*[(\\[].*|between\\s+[\\d\"'].*"
+            + "|is\\s+(?:not\\s+)?null|(?:is|eq|ne|gt|lt|matches|startswith|endswith|contains)\\s+[\"'].*)");
+    private static final Pattern LONE_NAME = Pattern.compile("(key|value|header)\\..*|key|value|header");
+    private static final int NAMES_SUGGESTED = 12;
 
-    private Where() {}
+    /// A record is wanted if it passes all tests of one of these lists.
+    private final List<List<Predicate<RecordFields>>> alternatives = new ArrayList<>();
+    private final List<FieldComparison> comparisons = new ArrayList<>();
+    private boolean hasSeenRecord;
+    private List<String> someNames = List.of();
+
+    private Where(String text) {
+        List<String> parts = split(text, "or");
+        // Between plain words, "or" is one of the words that are looked for.
+        if (parts.stream().noneMatch(each -> COMPARISON.matcher(each).matches())) parts = List.of(text);
+        for (String each : parts) alternatives.add(split(each, "and").stream().map(this::test).toList());
+    }
 
     /// @param text empty for all records
     /// @throws IllegalArgumentException saying what is not understood
     public static Predicate<Received> of(String text) {
-        if (text.isBlank()) return _ -> true;
-        List<Predicate<Received>> all = new ArrayList<>();
-        for (String part : AND.split(text.strip())) all.add(test(part));
-        return record -> {
-            for (Predicate<Received> each : all) if (!each.test(record)) return false;
-            return true;
-        };
+        return parse(text);
     }
 
-    private static Predicate<Received> test(String part) {
-        Matcher comparison = COMPARISON.matcher(part);
-        if (!comparison.matches()) {
-            if (part.strip().matches("(key|value|header)\\..*|key|value|header")) {
-                throw new IllegalArgumentException("“" + part.strip() + "” needs a comparison, such as = or contains");
+    /// As [#of], for callers that also want [#remarks].
+    public static Where parse(String text) {
+        return new Where(text.strip());
+    }
+
+    /// Splits at a word that stands between spaces and outside of quotes.
+    private static List<String> split(String text, String word) {
+        var parts = new ArrayList<String>();
+        Matcher joint = Pattern.compile("(?i)\\s+" + word + "\\s+").matcher(text);
+        int from = 0;
+        char quote = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            // An apostrophe within a word opens no quotation.
+            boolean opens = c == '"' || (c == '\'' || c == '`')
+                    && (i == 0 || !Character.isLetterOrDigit(text.charAt(i - 1)));
+            if (quote == '"' && c == '\\') {
+                i++;
+            } else if (quote != 0 || opens) {
+                quote = quote == 0 ? c : quote == c ? 0 : quote;
+            } else if (joint.region(i, text.length()).lookingAt()) {
+                parts.add(text.substring(from, i));
+                from = joint.end();
+                i = from - 1;
             }
-            String word = part.strip().toLowerCase(Locale.ROOT);
-            return record -> text(record.key()).toLowerCase(Locale.ROOT).contains(word)
-                    || text(record.value()).toLowerCase(Locale.ROOT).contains(word);
         }
-        String path = comparison.group(1);
-        String sign = comparison.group(2);
-        Object wanted = wanted(comparison.group(3));
-        return record -> {
-            Object found = found(record, path);
-            return found == null ? wanted == null && sign.equals("=") : compare(found, sign, wanted);
-        };
+        parts.add(text.substring(from));
+        return parts;
     }
 
-    /// Empty for none. Bytes that are no text come out as they can.
-    private static String text(byte[] bytes) {
-        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+    private Predicate<RecordFields> test(String part) {
+        if (part.isEmpty()) return _ -> true;
+        Matcher found = COMPARISON.matcher(part);
+        if (found.matches()) {
+            String name = found.group(1);
+            FieldPath path = name.startsWith("`")
+                    ? FieldPath.ofValue(name.substring(1, name.length() - 1)) : FieldPath.of(name);
+            comparisons.add(new FieldComparison(path, found.group(found.group(2) == null ? 3 : 2), found.group(4)));
+            return comparisons.getLast();
+        }
+        if (OTHER_SYNTAX.matcher(part).matches()) {
+            throw new IllegalArgumentException("“" + part + "” is not understood: compare a field using =, !=, <, <=,"
+                    + " >, >= or contains, and join comparisons with “and” or “or”. Put a name with spaces in"
+                    + " backticks, and text to search for in double quotes");
+        }
+        if (LONE_NAME.matcher(part).matches()) {
+            throw new IllegalArgumentException("“" + part + "” needs a comparison, such as = or contains");
+        }
+        String word = unquoted(part).toLowerCase(Locale.ROOT);
+        return fields -> contains(fields.record().key(), word) || contains(fields.record().value(), word);
     }
 
-    private static Object wanted(String text) {
+    private static String unquoted(String part) {
         try {
-            return PlainJson.read(text);
+            return part.startsWith("\"") && PlainJson.read(part) instanceof String text ? text : part;
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(text + " is not a value: put text in double quotes", e);
+            return part;
         }
     }
 
-    /// Null where the record has nothing there.
-    private static Object found(Received record, String path) {
-        if (path.equals("partition")) return BigDecimal.valueOf(record.partition());
-        if (path.equals("offset")) return BigDecimal.valueOf(record.offset());
-        if (path.startsWith("header.")) {
-            String name = path.substring("header.".length());
-            for (Header each : record.headers()) {
-                if (!each.key().equals(name)) continue;
-                return each.value() == null ? "" : StandardCharsets.UTF_8.decode(each.value().duplicate()).toString();
-            }
-            return null;
-        }
-        byte[] bytes = path.startsWith("key") ? record.key() : record.value();
-        if (bytes == null) return null;
-        if (path.indexOf('.') < 0) return text(bytes);
-        Object value = json(bytes);
-        for (String name : path.substring(path.indexOf('.') + 1).split("\\.")) {
-            value = value instanceof Map<?, ?> map ? map.get(name)
-                    : value instanceof List<?> list && name.matches("\\d{1,6}")
-                            && Integer.parseInt(name) < list.size() ? list.get(Integer.parseInt(name)) : null;
-        }
-        return value;
+    private static boolean contains(byte[] bytes, String word) {
+        return bytes != null && RecordFields.text(bytes).toLowerCase(Locale.ROOT).contains(word);
     }
 
-    /// Null if it is no object or list.
-    private static Object json(byte[] bytes) {
-        if (bytes.length == 0 || bytes[0] != '{' && bytes[0] != '[') return null;
-        try {
-            return PlainJson.read(text(bytes));
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
+    @Override
+    public boolean test(Received record) {
+        return matches(new RecordFields(record));
     }
 
-    private static boolean compare(Object found, String sign, Object wanted) {
-        if (sign.equals("contains")) {
-            return found.toString().toLowerCase(Locale.ROOT)
-                    .contains(String.valueOf(wanted).toLowerCase(Locale.ROOT));
+    public boolean matches(RecordFields record) {
+        if (!comparisons.isEmpty() && someNames.isEmpty()) {
+            someNames = record.names().stream().limit(NAMES_SUGGESTED).toList();
         }
-        int order;
-        if (found instanceof BigDecimal number && wanted instanceof BigDecimal other) {
-            order = number.compareTo(other);
-        } else if (found instanceof String text && wanted instanceof BigDecimal other
-                && NUMBER.matcher(text).matches()) {
-            // Protobuf's JSON has numbers of 64 bits in quotes.
-            order = new BigDecimal(text).compareTo(other);
-        } else if (found instanceof String text && wanted instanceof String other) {
-            order = text.compareTo(other);
-        } else {
-            boolean isEqual = Objects.equals(found, wanted);
-            return sign.equals("=") ? isEqual : sign.equals("!=") && !isEqual;
+        hasSeenRecord = true;
+        boolean isWanted = false;
+        // Every test sees every record, because a comparison that was skipped would think that its field is missing.
+        for (List<Predicate<RecordFields>> tests : alternatives) {
+            boolean passesAll = true;
+            for (Predicate<RecordFields> each : tests) passesAll &= each.test(record);
+            isWanted |= passesAll;
         }
-        return switch (sign) {
-            case "=" -> order == 0;
-            case "!=" -> order != 0;
-            case ">" -> order > 0;
-            case "<" -> order < 0;
-            case ">=" -> order >= 0;
-            default -> order <= 0;
-        };
+        return isWanted;
+    }
+
+    /// A sentence about the comparisons that could not be made with any record so far; empty if there are none.
+    public String remarks() {
+        List<String> all = comparisons.stream().map(FieldComparison::remark).filter(Objects::nonNull).toList();
+        if (all.isEmpty() || !hasSeenRecord) return "";
+        String names = someNames.isEmpty() ? "the values are not JSON objects"
+                : "the values have fields such as " + Printable.of(String.join(", ", someNames));
+        return String.join("; ", all) + " (" + names + ")";
     }
 }

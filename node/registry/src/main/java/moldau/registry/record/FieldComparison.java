@@ -1,0 +1,125 @@
+package moldau.registry.record;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
+import moldau.registry.json.PlainJson;
+
+/// One comparison of a [Where], such as `total > 100`. It remembers whether any record could be compared at all, so
+/// that a search without results can say why. For one thread.
+final class FieldComparison implements Predicate<RecordFields> {
+    private static final Pattern AGO = Pattern.compile("(?i)now(?:\\s*-\\s*(\\d{1,6})\\s*([smhd]))?");
+    private static final int INCOMPARABLE = Integer.MIN_VALUE;
+
+    private final FieldPath path;
+    private final String sign;
+    private final Object wanted;
+    /// Null unless the wanted value is a time.
+    private final Instant wantedTime;
+    private final LocalTime wantedTimeOfDay;
+    private final boolean isWholeDay;
+    private boolean wasCompared;
+    /// A value of the field that could not be compared with the wanted one.
+    private Object incomparable;
+
+    /// @throws IllegalArgumentException if `value` is not a value
+    FieldComparison(FieldPath path, String sign, String value) {
+        this.path = path;
+        this.sign = sign.equals("==") ? "=" : sign.equals("<>") ? "!=" : sign.toLowerCase(Locale.ROOT);
+        this.wanted = value(value);
+        this.wantedTime = wanted instanceof String text ? TimeText.parse(text) : null;
+        this.wantedTimeOfDay = wanted instanceof String text ? TimeText.timeOfDay(text) : null;
+        this.isWholeDay = wantedTime != null && TimeText.isDate((String) wanted);
+    }
+
+    private static Object value(String text) {
+        Matcher ago = AGO.matcher(text);
+        if (ago.matches()) {
+            if (ago.group(1) == null) return Instant.now().toString();
+            boolean isDays = ago.group(2).equalsIgnoreCase("d");
+            return Instant.now().minus(Duration.parse((isDays ? "P" : "PT") + ago.group(1) + ago.group(2))).toString();
+        }
+        if (TimeText.parse(text) != null) return text;
+        if (text.matches("(?s)'[^']*'")) return text.substring(1, text.length() - 1);
+        try {
+            return PlainJson.read(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(text + " is not a value: put text in double quotes", e);
+        }
+    }
+
+    @Override
+    public boolean test(RecordFields record) {
+        Object found = path.in(record);
+        if (found == null) return wanted == null && sign.equals("=");
+        if (sign.equals("contains")) {
+            wasCompared = true;
+            return found.toString().toLowerCase(Locale.ROOT).contains(String.valueOf(wanted).toLowerCase(Locale.ROOT));
+        }
+        int order = order(found);
+        if (order == INCOMPARABLE) return isEqualOrNot(found);
+        wasCompared = true;
+        return switch (sign) {
+            case "=" -> order == 0;
+            case "!=" -> order != 0;
+            case ">" -> order > 0;
+            case "<" -> order < 0;
+            case ">=" -> order >= 0;
+            default -> order <= 0;
+        };
+    }
+
+    /// Values without an order, such as booleans and lists, can only be equal or not.
+    private boolean isEqualOrNot(Object found) {
+        boolean asksEquality = sign.equals("=") || sign.equals("!=");
+        if (asksEquality && (wanted == null || wanted.getClass() == found.getClass())) wasCompared = true;
+        else incomparable = found;
+        return asksEquality && Objects.equals(found, wanted) == sign.equals("=");
+    }
+
+    private int order(Object found) {
+        if (wanted instanceof BigDecimal other) {
+            BigDecimal number = RecordFields.number(found);
+            return number == null ? INCOMPARABLE : number.compareTo(other);
+        }
+        Instant time = wantedTime == null ? null : time(found);
+        if (time != null) {
+            if (time.isBefore(wantedTime)) return -1;
+            return (isWholeDay ? time.isBefore(wantedTime.plus(Duration.ofDays(1))) : time.equals(wantedTime)) ? 0 : 1;
+        }
+        if (!(found instanceof String text && wanted instanceof String other)) return INCOMPARABLE;
+        LocalTime timeOfDay = wantedTimeOfDay == null ? null : TimeText.timeOfDay(text);
+        if (timeOfDay != null) return timeOfDay.compareTo(wantedTimeOfDay);
+        // Ordering a time and a text by their letters would give an answer that means nothing.
+        boolean isOrdering = !sign.equals("=") && !sign.equals("!=");
+        if (isOrdering && (wantedTime != null || TimeText.parse(text) != null && !other.matches("\\d{4}.*"))) {
+            return INCOMPARABLE;
+        }
+        return text.compareTo(other);
+    }
+
+    private static Instant time(Object found) {
+        BigDecimal number = RecordFields.number(found);
+        if (number != null) return TimeText.ofEpoch(number);
+        return found instanceof String text ? TimeText.parse(text) : null;
+    }
+
+    /// Why none of the records so far could be compared; null if one could.
+    String remark() {
+        if (wasCompared || wanted == null && sign.equals("=")) return null;
+        String name = "“" + Printable.escape(path.toString()) + "”";
+        if (incomparable == null) return "none of the records that were read has " + name;
+        return name + " has values such as " + shown(incomparable) + ", which cannot be compared with " + shown(wanted);
+    }
+
+    private static String shown(Object value) {
+        return Printable.of(PlainJson.write(value)).toString();
+    }
+}

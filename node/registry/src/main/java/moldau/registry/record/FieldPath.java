@@ -1,0 +1,96 @@
+package moldau.registry.record;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Received;
+import moldau.wire.batch.Header;
+
+/// The name of a part of a record, as people write it in a condition, a chart or a list of columns.
+///
+/// | name | part |
+/// |---|---|
+/// | `country`, `items.0.price`, `value.country` | a field of the value |
+/// | `key.id` | a field of the key |
+/// | `header.source` | a header |
+/// | `key`, `value`, `partition`, `offset`, `_timestamp` | the record's own parts; each may begin with `_` |
+public final class FieldPath {
+    private enum Part { KEY, VALUE, HEADER, PARTITION, OFFSET, TIMESTAMP }
+
+    private static final Map<String, Part> OWN = Map.of(
+            "key", Part.KEY, "_key", Part.KEY, "value", Part.VALUE, "_value", Part.VALUE,
+            "partition", Part.PARTITION, "_partition", Part.PARTITION, "offset", Part.OFFSET, "_offset", Part.OFFSET,
+            "_timestamp", Part.TIMESTAMP);
+    private static final Map<String, Part> PREFIXES =
+            Map.of("key", Part.KEY, "value", Part.VALUE, "header", Part.HEADER);
+
+    private final String text;
+    private final Part part;
+    /// The name within the part; null for the whole part.
+    private final String inner;
+
+    private FieldPath(String text, Part part, String inner) {
+        this.text = text;
+        this.part = part;
+        this.inner = inner;
+    }
+
+    public static FieldPath of(String text) {
+        if (OWN.containsKey(text)) return new FieldPath(text, OWN.get(text), null);
+        int dot = text.indexOf('.');
+        Part prefix = dot < 0 ? null : PREFIXES.get(text.substring(0, dot));
+        return prefix == null ? ofValue(text) : new FieldPath(text, prefix, text.substring(dot + 1));
+    }
+
+    /// A field of the value, also if it is named like one of the record's own parts.
+    public static FieldPath ofValue(String name) {
+        return new FieldPath(name, Part.VALUE, name);
+    }
+
+    /// The name within the value; null if this is not a field of the value.
+    public String valueField() {
+        return part == Part.VALUE ? inner : null;
+    }
+
+    /// The part as [moldau.registry.json.PlainJson] represents it; null if the record does not have it.
+    public Object in(RecordFields fields) {
+        Received record = fields.record();
+        return switch (part) {
+            case PARTITION -> BigDecimal.valueOf(record.partition());
+            case OFFSET -> BigDecimal.valueOf(record.offset());
+            case TIMESTAMP -> record.timestampMs() < 0 ? null : Instant.ofEpochMilli(record.timestampMs()).toString();
+            case HEADER -> header(record);
+            case KEY -> inner == null ? RecordFields.text(record.key()) : within(fields.key(), inner);
+            case VALUE -> inner == null ? RecordFields.text(record.value()) : within(fields.value(), inner);
+        };
+    }
+
+    private String header(Received record) {
+        for (Header each : record.headers()) {
+            if (!each.key().equals(inner)) continue;
+            return each.value() == null ? "" : StandardCharsets.UTF_8.decode(each.value().duplicate()).toString();
+        }
+        return null;
+    }
+
+    private static Object within(Object structure, String path) {
+        // A name may contain dots itself.
+        if (structure instanceof Map<?, ?> map && map.containsKey(path)) return map.get(path);
+        int dot = path.indexOf('.');
+        String name = dot < 0 ? path : path.substring(0, dot);
+        Object child = switch (structure) {
+            case Map<?, ?> map -> map.get(name);
+            case List<?> list when name.matches("\\d{1,6}") && Integer.parseInt(name) < list.size() ->
+                    list.get(Integer.parseInt(name));
+            case null, default -> null;
+        };
+        return dot < 0 || child == null ? child : within(child, path.substring(dot + 1));
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

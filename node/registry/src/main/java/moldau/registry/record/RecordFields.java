@@ -1,0 +1,71 @@
+package moldau.registry.record;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import moldau.client.Received;
+import moldau.registry.json.PlainJson;
+
+/// A decoded record whose key and value are parsed as JSON at most once, however many fields are read.
+public final class RecordFields {
+    private static final Object UNPARSED = new Object();
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
+
+    private final Received record;
+    private Object key = UNPARSED;
+    private Object value = UNPARSED;
+
+    /// @param record as [RecordDecoder#searchable] returns it
+    public RecordFields(Received record) {
+        this.record = record;
+    }
+
+    public Received record() {
+        return record;
+    }
+
+    /// The key as an object or a list; null if it is neither.
+    Object key() {
+        if (key == UNPARSED) key = structure(record.key());
+        return key;
+    }
+
+    /// The value as an object or a list; null if it is neither.
+    Object value() {
+        if (value == UNPARSED) value = structure(record.value());
+        return value;
+    }
+
+    /// The value's outermost fields in their order; empty if the value is not a JSON object.
+    @SuppressWarnings("unchecked")
+    public Map<String, Object> object() {
+        return value() instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
+    }
+
+    public Set<String> names() {
+        return object().keySet();
+    }
+
+    /// The number that a field holds; null if it holds none. Protobuf's JSON puts 64-bit numbers in quotes.
+    public static BigDecimal number(Object field) {
+        if (field instanceof BigDecimal number) return number;
+        return field instanceof String text && NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
+    }
+
+    /// Bytes that are not UTF-8 become replacement characters.
+    static String text(byte[] bytes) {
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static Object structure(byte[] bytes) {
+        String text = bytes == null ? "" : text(bytes).stripLeading();
+        if (!text.startsWith("{") && !text.startsWith("[")) return null;
+        try {
+            return PlainJson.read(text);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package moldau.registry.record;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Times as records and people write them: ISO 8601, also with a space before the time of day. A time without an
+/// offset is in UTC, so that a condition means the same on every machine.
+public final class TimeText {
+    private static final String CLOCK = "\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?";
+    private static final Pattern TIME_OF_DAY = Pattern.compile(CLOCK);
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](" + CLOCK + ") ?(Z|UTC|[+-]\\d\\d(?::?\\d\\d)?)?)?");
+    private static final int DATE_LENGTH = 10;
+    /// This many seconds end in the year 5138, and this many milliseconds in 1973.
+    private static final long SECONDS_MAX = 100_000_000_000L;
+
+    private TimeText() {}
+
+    /// @return null if the text is not a time; the start of the day for a date
+    public static Instant parse(String text) {
+        if (text.length() < DATE_LENGTH || text.charAt(4) != '-') return null;
+        Matcher parts = TIME.matcher(text);
+        if (!parts.matches()) return null;
+        try {
+            LocalTime clock = parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2));
+            boolean isUtc = parts.group(3) == null || parts.group(3).equals("UTC");
+            return LocalDate.parse(parts.group(1)).atTime(clock)
+                    .toInstant(isUtc ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3)));
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    /// Whether a text that [#parse] accepts names a whole day.
+    public static boolean isDate(String time) {
+        return time.length() == DATE_LENGTH;
+    }
+
+    /// @return null if the text is not a time of day without a date
+    static LocalTime timeOfDay(String text) {
+        try {
+            return TIME_OF_DAY.matcher(text).matches() ? LocalTime.parse(text) : null;
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    /// Reads a number as seconds, milliseconds, microseconds or nanoseconds since 1970, whichever its size suggests.
+    ///
+    /// @return null if it is too large for each of them
+    public static Instant ofEpoch(BigDecimal number) {
+        BigDecimal seconds = number;
+        for (int unit = 0; unit < 4; unit++, seconds = seconds.movePointLeft(3)) {
+            if (seconds.abs().compareTo(BigDecimal.valueOf(SECONDS_MAX)) >= 0) continue;
+            long nanos = seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue();
+            return Instant.ofEpochSecond(seconds.longValue(), nanos);
+        }
+        return null;
+    }
+}
