@@ -22,6 +22,7 @@ public final class Apis {
         new TransactionApi(cluster, views).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
         new RecordApi(cluster, views).answerOn(routes);
+        new ChartApi(cluster).answerOn(routes);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);

@@ -2,6 +2,7 @@ package moldau.console.api;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +19,8 @@ final class Backwards {
     ///
     /// @param records as JSON, the newest first
     /// @param next first offset that was read, of each partition; at the start there is nothing more
-    record Found(List<String> records, long read, Map<TopicPartition, Long> next, boolean isAll) {}
+    record Found(List<String> records, List<RecordOutcomes.Position> transactional, long read,
+            Map<TopicPartition, Long> next, boolean isAll) {}
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     /// A search that has read nothing yet waits longer: going on from where it began would lead nowhere.
@@ -58,7 +60,7 @@ final class Backwards {
 
     Found read() {
         Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
-        try (Consumer consumer = cluster.consumer()) {
+        try (Consumer consumer = cluster.consumer(Map.of(), RecordOutcomes.Written.SHAPE)) {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
             if (!round.isEmpty() && read(consumer, round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
@@ -74,7 +76,7 @@ final class Backwards {
         page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
         boolean isAll = next.entrySet().stream()
                 .allMatch(each -> each.getValue() <= starts.getOrDefault(each.getKey(), 0L));
-        return new Found(page.records(), read, next, isAll);
+        return new Found(page.records(), page.transactional(), read, next, isAll);
     }
 
     /// Of the partitions that may still have records for the page.
@@ -98,11 +100,13 @@ final class Backwards {
         consumer.resume(round.keySet());
         round.forEach((partition, stretch) -> consumer.seek(partition, stretch.from));
         while (!open.isEmpty() && System.nanoTime() < deadline) {
-            List<Received> records = consumer.poll(Duration.ofMillis(100));
-            for (Received each : records) take(each, open);
+            var partitions = new HashSet<TopicPartition>();
+            consumer.poll(Duration.ofMillis(100), (partition, each) -> {
+                partitions.add(partition);
+                take(partition, (RecordOutcomes.Written) each, open);
+            });
             // Markers and compaction leave offsets without records, so that only the position tells the end.
-            List<TopicPartition> moved = records.isEmpty() ? List.copyOf(open.keySet())
-                    : records.stream().map(Backwards::partitionOf).distinct().toList();
+            List<TopicPartition> moved = List.copyOf(partitions.isEmpty() ? open.keySet() : partitions);
             for (TopicPartition each : moved) {
                 if (!open.containsKey(each) || consumer.position(each) < reached.get(each)) continue;
                 complete(each, open.remove(each));
@@ -113,23 +117,19 @@ final class Backwards {
         return round.size() - open.size();
     }
 
-    private void take(Received record, Map<TopicPartition, Stretch> open) {
-        TopicPartition partition = partitionOf(record);
+    private void take(TopicPartition partition, RecordOutcomes.Written written, Map<TopicPartition, Stretch> open) {
+        Received record = written.record();
         Stretch stretch = open.get(partition);
         if (stretch == null || record.offset() >= reached.get(partition)) return;
-        var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition);
+        var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition, written.isTransactional());
         if (stretch.records++ == 0) stretch.first = rank;
         recordBytes = Math.max(1, (7 * recordBytes + Shown.size(record)) / 8);
-        if (search.wants(record)) page.offer(rank, () -> search.shown(record));
+        if (search.wants(record)) page.offer(rank, () -> search.shown(written));
     }
 
     private void complete(TopicPartition partition, Stretch stretch) {
         reached.put(partition, stretch.from);
         read += stretch.records;
         if (stretch.first != null) oldest.put(partition, stretch.first);
-    }
-
-    private static TopicPartition partitionOf(Received record) {
-        return new TopicPartition(record.topic(), record.partition());
     }
 }

@@ -2,12 +2,14 @@ package moldau.console.api;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
+import moldau.client.Shape;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.console.http.Answerer;
@@ -136,10 +138,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     Consumer consumer(Map<String, String> changes) {
+        return consumer(changes, Shape.RECEIVED);
+    }
+
+    Consumer consumer(Map<String, String> changes, Shape<?> shape) {
         var more = new HashMap<>(ReadBudget.CONSUMER);
         more.putAll(changes);
         more.put("auto.offset.reset", "earliest");
-        return Consumer.open(settings(more));
+        return Consumer.open(null, settings(more), shape, List.of());
     }
 
     private Map<String, String> settings(Map<String, String> more) {

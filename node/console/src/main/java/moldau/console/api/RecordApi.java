@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
-import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
@@ -21,6 +20,7 @@ import moldau.console.http.Call;
 import moldau.console.http.Events;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
+import moldau.registry.json.PlainJson;
 import moldau.registry.record.RecordEncoder;
 import moldau.wire.Errors;
 import moldau.wire.batch.Header;
@@ -45,6 +45,8 @@ final class RecordApi {
     void answerOn(Routes routes) {
         routes.get("/api/topics/{topic}/records", Cluster.explained(this::read))
                 .get("/api/topics/{topic}/news", Cluster.explained(this::follow))
+                .get("/api/topics/{topic}/outcomes", Cluster.explained(this::outcomes))
+                .get("/api/topics/{topic}/export", Cluster.explained(this::export))
                 .get("/api/topics/{topic}/life", Cluster.explained(this::life))
                 .post("/api/topics/{topic}/records", Cluster.explained(this::write));
     }
@@ -72,11 +74,14 @@ final class RecordApi {
         var search = new RecordSearch(cluster, call.query("where", ""));
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
         try (var _ = ReadBudget.SEARCHES.enter()) {
-            tell(call, new Backwards(cluster, before(call), count, search).read());
+            Map<TopicPartition, Long> before = before(call);
+            Backwards.Found found = new Backwards(cluster, before, count, search).read();
+            tell(call, found, PlainJson.object("before", place(before), "remarks", search.remarks(),
+                    "outcomes", RecordOutcomes.of(cluster, found.transactional())));
         }
     }
 
-    private static void tell(Call call, Backwards.Found found) throws IOException {
+    private static void tell(Call call, Backwards.Found found, Map<String, Object> more) throws IOException {
         call.json(json -> {
             json.writeStartObject();
             json.writeArrayPropertyStart("records");
@@ -84,8 +89,30 @@ final class RecordApi {
             json.writeEndArray();
             json.writeNumberProperty("read", found.read());
             if (!found.isAll()) json.writeStringProperty("next", place(found.next()));
+            more.forEach((name, value) -> PlainJson.write(json.writeName(name), value));
             json.writeEndObject();
         });
+    }
+
+    /// For the transactional records at `of`, which a page has got earlier.
+    private void outcomes(Call call) throws IOException {
+        List<RecordOutcomes.Position> records = positions(call.part("topic"), call.query("of", ""));
+        try (var _ = ReadBudget.SEARCHES.enter()) {
+            Map<String, String> outcomes = RecordOutcomes.of(cluster, records);
+            call.json(json -> PlainJson.write(json, Map.of("outcomes", outcomes)));
+        }
+    }
+
+    /// What a search has found between the place `from`, or else the topic's start, and the place where it began.
+    private void export(Call call) throws IOException {
+        var search = new RecordSearch(cluster, call.query("where", ""));
+        Map<TopicPartition, Long> to = before(call);
+        String place = call.query("from", "");
+        Map<TopicPartition, Long> from = place.isEmpty()
+                ? cluster.admin().offsets(to.keySet(), Admin.EARLIEST) : place(call.part("topic"), place);
+        try (var _ = ReadBudget.FOLLOWERS.enter()) {
+            new RecordExport(cluster, search, from, to).send(call, call.part("topic"));
+        }
     }
 
     /// Where the search begins: at a place an earlier one came to, at a time, or at the end.
@@ -114,14 +141,20 @@ final class RecordApi {
 
     private static Map<TopicPartition, Long> place(String topic, String text) {
         var offsets = new TreeMap<TopicPartition, Long>();
+        for (RecordOutcomes.Position each : positions(topic, text)) offsets.put(each.partition(), each.offset());
+        return offsets;
+    }
+
+    private static List<RecordOutcomes.Position> positions(String topic, String text) {
+        var offsets = new ArrayList<RecordOutcomes.Position>();
         try {
             for (String each : text.split(",")) {
                 int colon = each.indexOf(':');
-                offsets.put(new TopicPartition(topic, Integer.parseInt(each.substring(0, colon))),
-                        Long.parseLong(each.substring(colon + 1)));
+                var partition = new TopicPartition(topic, Integer.parseInt(each.substring(0, colon)));
+                offsets.add(new RecordOutcomes.Position(partition, Long.parseLong(each.substring(colon + 1))));
             }
         } catch (IndexOutOfBoundsException | NumberFormatException e) {
-            throw new Refusal(400, "'next' is not a valid position in a topic: " + text);
+            throw new Refusal(400, "this is not a valid position in a topic: " + text);
         }
         return offsets;
     }
@@ -130,7 +163,8 @@ final class RecordApi {
     private void follow(Call call) throws IOException {
         var search = new RecordSearch(cluster, call.query("where", ""));
         List<TopicPartition> partitions = partitions(call);
-        try (var _ = ReadBudget.FOLLOWERS.enter(); Consumer consumer = cluster.consumer()) {
+        try (var _ = ReadBudget.FOLLOWERS.enter();
+                Consumer consumer = cluster.consumer(Map.of(), RecordOutcomes.Written.SHAPE)) {
             consumer.assign(partitions);
             consumer.seekToEnd(partitions);
             for (TopicPartition each : partitions) consumer.position(each);
@@ -142,9 +176,11 @@ final class RecordApi {
                 long size = 0;
                 long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                 for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
-                    for (Received each : consumer.poll(Duration.ofNanos(left))) {
-                        came++;
-                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX || !search.wants(each)) continue;
+                    var polled = new ArrayList<RecordOutcomes.Written>();
+                    came += consumer.poll(Duration.ofNanos(left), (_, it) -> polled.add((RecordOutcomes.Written) it));
+                    for (RecordOutcomes.Written each : polled) {
+                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX) break;
+                        if (!search.wants(each.record())) continue;
                         records.add(search.shown(each));
                         size += records.getLast().length();
                     }

@@ -15,7 +15,7 @@ final class RecordPage {
     static final int SIZE_MAX = 4 << 20;
 
     /// Where a record stands among the others.
-    record Rank(long timestampMs, long offset, TopicPartition partition) {}
+    record Rank(long timestampMs, long offset, TopicPartition partition, boolean isTransactional) {}
 
     private static final Comparator<Rank> NEWEST = Comparator.comparingLong(Rank::timestampMs)
             .thenComparingLong(Rank::offset).thenComparing(Rank::partition).reversed();
@@ -64,6 +64,11 @@ final class RecordPage {
 
     List<String> records() {
         return List.copyOf(shown.values());
+    }
+
+    List<RecordOutcomes.Position> transactional() {
+        return shown.keySet().stream().filter(Rank::isTransactional)
+                .map(each -> new RecordOutcomes.Position(each.partition, each.offset)).toList();
     }
 
     /// The offset behind the last record that found no room, by partition.

@@ -26,10 +26,13 @@ final class Shown {
     /// Offsets pass what a number of JavaScript can hold, so they are texts.
     ///
     /// @param key null if there was nothing to decode; so is `value`
-    static String json(Received record, Decoded key, Decoded value) {
+    static String json(Received record, boolean isTransactional, Decoded key, Decoded value) {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+            json.writeStartObject();
+            if (isTransactional) json.writeBooleanProperty("transactional", true);
             write(json, record, key, value);
+            json.writeEndObject();
         }
         return text.toString();
     }
@@ -39,7 +42,6 @@ final class Shown {
     }
 
     private static void write(JsonGenerator json, Received record, Decoded key, Decoded value) {
-        json.writeStartObject();
         json.writeNumberProperty("partition", record.partition());
         json.writeStringProperty("offset", Long.toString(record.offset()));
         json.writeNumberProperty("at", record.timestampMs());
@@ -57,7 +59,6 @@ final class Shown {
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeEndObject();
     }
 
     /// `{"format": "AVRO", "id": 7}`, or `{"why": ...}` it stays as it is.

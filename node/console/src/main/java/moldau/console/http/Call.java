@@ -182,6 +182,27 @@ public final class Call {
         }
     }
 
+    /// Writes the bytes of a file.
+    @FunctionalInterface
+    public interface Download {
+        void write(OutputStream out) throws IOException;
+    }
+
+    /// Sends a file while it is written. If writing fails, the connection is broken, so that the browser does not take
+    /// what it has for the whole file.
+    public void download(String type, String name, Download content) throws IOException {
+        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store")
+                .put("Content-Disposition", "attachment; filename=\"" + name.replaceAll("[^\\w.-]", "_") + "\"");
+        OutputStream out = Response.asBufferedOutputStream(request, response);
+        try {
+            content.write(out);
+        } catch (RuntimeException e) {
+            request.getConnectionMetaData().getConnection().getEndPoint().close(e);
+            throw e;
+        }
+        out.close();
+    }
+
     /// @param type with its character set
     public void send(int status, String type, byte[] bytes) throws IOException {
         head(status, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);

@@ -8,6 +8,7 @@ import { params } from './address.js';
 import { state } from './talk.js';
 import { redraw } from './rows.js';
 import { records } from './records.js';
+import { topicChart } from './topic-chart.js';
 import { partitions } from './topic-tables.js';
 import { ofTopic, settingList } from './setting-list.js';
 
@@ -27,6 +28,7 @@ function head(info) {
   const group = info.readers[0] ? `groups?group=${encodeURIComponent(info.readers[0])}` : 'groups';
   const all = [
     ['records', 'Records', '', here],
+    ['chart', 'Chart', '', `${here}&tab=chart`],
     ['partitions', 'Partitions', fmt.int(info.partitions.length), `${here}&tab=partitions`],
     ['groups', 'Groups', fmt.int(info.readers.length), group],
     ['history', 'History', '', `history${here}`],
@@ -61,6 +63,7 @@ try {
     clear();
     $('send').hidden = true;
     if (tab === 'partitions') $('main').append(partitions(info, head));
+    else if (tab === 'chart') $('main').append(topicChart(topic));
     else settingList($('main').appendChild(h('section')), ofTopic(topic, head));
   }
 } catch (fault) {

@@ -3,6 +3,7 @@ import { h } from './dom.js';
 import { fmt } from './format.js';
 import { kcat, moldau } from './commands.js';
 import { copy } from './talk.js';
+import { outcomeFacts } from './outcomes.js';
 import { FORMATS, exactly, isNested } from './schema-text.js';
 
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
@@ -96,6 +97,7 @@ export function whole(topic, record, sameKey) {
     ],
     ['Position', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
     ['Size', fmt.bytes(record.size)],
+    ...outcomeFacts(record),
     ...(record.keyAs?.format ? [['Key', decoded(record.keyAs)]] : []),
   ];
   const decode = record.valueAs?.format ? ['--decode'] : [];

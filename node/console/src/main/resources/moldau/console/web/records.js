@@ -8,10 +8,12 @@ import { RETRY_MS, get, post, whyNot } from './api.js';
 import { params, remember } from './address.js';
 import { form, say, state } from './talk.js';
 import { life } from './life.js';
+import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
 import { line, text, whole } from './record.js';
 
 const PAGE = 200;
 const KEPT_MAX = 5000;
+const OUTCOMES_EVERY_MS = 2000;
 
 export function records(info) {
   const topic = info.name,
@@ -27,6 +29,8 @@ export function records(info) {
     retry;
   /** What was typed and not written waits for the next try. */
   let unsent;
+  /** Where the search began, and so where its export ends. */
+  let before;
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
@@ -60,6 +64,7 @@ export function records(info) {
       );
       if (mine !== asked) return;
       found = page.records;
+      before = page.before;
       next = page.next ?? null;
       open = 0;
       waiting = [];
@@ -101,7 +106,27 @@ export function records(info) {
     put($('hints'), ...what);
   };
 
+  /** Exports the stretch of the topic that the list covers. Newer records have joined it unless `before` is set. */
+  function exportLink() {
+    const address = () => `${path}/export?${query({ ...(next && { from: next }), ...(before && { next: before }) })}`;
+    const title = 'The committed records in this list, whole, as a CSV file';
+    const refresh = (e) => e.currentTarget.setAttribute('href', address());
+    return h('a.link', { href: address(), download: true, title, onclick: refresh }, 'Export CSV');
+  }
+
+  async function refreshOutcomes() {
+    const of = document.hidden ? '' : undecided(found);
+    // The search reports a node that does not answer; here the marks only stay as they are.
+    const answer = of && (await get(`${path}/outcomes?of=${of}`).catch(() => null));
+    if (answer && noteOutcomes(found, answer.outcomes)) {
+      list.update(found.length);
+      show();
+    }
+    setTimeout(refreshOutcomes, OUTCOMES_EVERY_MS);
+  }
+
   function told(page) {
+    noteOutcomes(found, page.outcomes);
     list.update(found.length);
     show();
     const isSearch = $('where').value.trim() !== '';
@@ -114,20 +139,22 @@ export function records(info) {
         h('span', { id: 'found', role: 'status' }, count),
         isSearch && h('span.faint', {}, `of ${fmt.int(page.read)} read`),
         more,
+        found.length > 0 && exportLink(),
         ...(isSearch ? [] : fields()),
       ].filter(Boolean),
     );
     $('nothing')?.remove();
     $('rows').hidden = !found.length;
-    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, nothing(isSearch)));
+    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, nothing(isSearch, page.remarks)));
   }
 
-  const nothing = (isSearch) =>
+  const nothing = (isSearch, remarks) =>
     isSearch
       ? state({
           title: 'Nothing found so far',
-          text:
-            next === null
+          text: remarks
+            ? `The condition does not apply: ${remarks}.`
+            : next === null
               ? 'The search reached the beginning of the topic.'
               : 'You can continue the search in older records.',
           act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
@@ -178,7 +205,7 @@ export function records(info) {
       h('span.num.wide.roomy', {}, fmt.int(record.partition)),
       h('span.num.wide.roomy', {}, fmt.int(BigInt(record.offset))),
       h('span.cut.wide', { title: key }, record.key === null ? h('span.faint', {}, '–') : key),
-      h('span.cut', {}, line(record)),
+      h('span.cut', {}, outcomeTag(record), line(record)),
     );
   }
 
@@ -254,6 +281,7 @@ export function records(info) {
     const count = waiting.length;
     if (!count) return;
     found.unshift(...waiting);
+    before = null;
     if (found.length > KEPT_MAX) {
       found.length = KEPT_MAX;
       next = null;
@@ -385,6 +413,7 @@ export function records(info) {
   $('live').setAttribute('aria-pressed', String(isLive));
   put($('live'), wave(), 'Live');
   search();
+  refreshOutcomes();
   if (params.get('send')) send();
 
   addEventListener('keydown', (e) => {

@@ -1,0 +1,69 @@
+package moldau.trials.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import moldau.trials.nodes.FreePort;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The console's search, export and live chart in a real browser, on a topic with committed, aborted and open records.
+@Tag("long")
+class RecordsInBrowserTest {
+    private static final String TOPIC = "orders";
+
+    @TempDir
+    Path home;
+
+    @Test
+    void onlyCommittedRecordsCountAndTheOthersAreMarked() throws Exception {
+        String address = "http://127.0.0.1:" + FreePort.next();
+        HttpServer committer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address);
+                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap(),
+                        "transactional.id", "shop", "transaction.timeout.ms", 600_000),
+                        new StringSerializer(), new StringSerializer())) {
+            admin.createTopic(new Admin.NewTopic(TOPIC, 1, (short) 1, Map.of()), false);
+            producer.initTransactions();
+            begin(producer, "DE", "120.5");
+            producer.commitTransaction();
+            begin(producer, "XX", "1000");
+            producer.abortTransaction();
+            begin(producer, "DE", "30");
+            producer.send(order("<b>=FR", "-7"));
+            producer.commitTransaction();
+            begin(producer, "CZ", "50");
+            committer.createContext("/", call -> {
+                producer.commitTransaction();
+                call.sendResponseHeaders(204, -1);
+            });
+            committer.start();
+
+            Browser.walk(home, "data.mjs", address, TOPIC, "" + committer.getAddress().getPort());
+
+            assertEquals(List.of(), node.errors());
+        } finally {
+            committer.stop(0);
+        }
+    }
+
+    private static void begin(KafkaProducer<String, String> producer, String country, String total) {
+        producer.beginTransaction();
+        producer.send(order(country, total));
+        producer.flush();
+    }
+
+    private static ProducerRecord<String, String> order(String country, String total) {
+        return new ProducerRecord<>(TOPIC, "{\"country\":\"" + country + "\",\"total\":" + total + "}");
+    }
+}
