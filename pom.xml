@@ -66,6 +66,8 @@
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <gson.version>2.15.0</gson.version>
     <msgpack.version>0.9.12</msgpack.version>
+    <fastcsv.version>4.3.0</fastcsv.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <awssdk.version>2.59.7</awssdk.version>
     <s3proxy.version>2.6.0</s3proxy.version>
@@ -198,6 +200,8 @@
         </exclusions>
       </dependency>
       <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId><version>${msgpack.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
+      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -162,12 +162,14 @@ find_jmx() {
 
 # launch [ARGS...]: replaces this process by Java.
 launch() {
-  local args tty=
+  local args tty= more_jars=
   find_jdk
   find_lib
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
-  [ "${MOLDAU_ROLE:-}" = server ] || args+=(-XX:TieredStopAtLevel=1)
+  # A query may read millions of records, so the optimizing compiler pays there as it does in a node.
+  if [ "${1:-}" = sql ]; then more_jars=":$LIB/sql/*"
+  elif [ "${MOLDAU_ROLE:-}" != server ]; then args+=(-XX:TieredStopAtLevel=1); fi
   jvm_options
   find_cache
   find_letters
@@ -179,5 +181,5 @@ launch() {
   [ -t 2 ] && tty=${tty}e
   [ "${MOLDAU_ROLE:-}" = server ] && find_jmx
   exec "$JDK/bin/java" "${args[@]}" -Dmoldau.tty="$tty" -Dmoldau.began="${EPOCHREALTIME:-}" \
-    -cp "$LIB/moldau-cli.jar" moldau.cli.Main "$@"
+    -cp "$LIB/moldau-cli.jar$more_jars" moldau.cli.Main "$@"
 }

@@ -20,6 +20,8 @@
       <directory>../tools/cli/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <includes><include>**/*.jar</include></includes>
+      <!-- DuckDB is twice as large as all the rest. dist/pack adds it to the packages for one platform. -->
+      <excludes><exclude>sql/**</exclude></excludes>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>

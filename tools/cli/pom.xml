@@ -33,6 +33,9 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId></dependency>
     <!-- Built with the others, and not on the class path: it puts its jars into lib/s3. -->
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-s3</artifactId><scope>provided</scope></dependency>
+    <!-- Only `moldau sql` has it on its class path: it is copied to lib/sql. -->
+    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -93,6 +96,17 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>sql</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>duckdb_jdbc</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/dist/lib/sql</outputDirectory>
+              <!-- All jars of the directory are loaded, so a new version has to replace the old one. -->
+              <stripVersion>true</stripVersion>
             </configuration>
           </execution>
         </executions>

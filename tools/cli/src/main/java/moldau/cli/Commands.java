@@ -30,6 +30,7 @@ import moldau.cli.server.ServerStatus;
 import moldau.cli.server.ServerStop;
 import moldau.cli.server.Training;
 import moldau.cli.session.Session;
+import moldau.cli.sql.SqlCommand;
 import moldau.cli.stream.StreamCommand;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -53,6 +54,7 @@ final class Commands {
             "topic create describe alter trim delete",
             "produce",
             "consume",
+            "sql",
             "schema ls get add check delete config",
             "groups",
             "group describe members reset delete",
@@ -107,6 +109,7 @@ final class Commands {
             case "topic" -> Topic.run(terminal, rest);
             case "produce" -> Produce.run(terminal, rest);
             case "consume" -> Consume.run(terminal, rest);
+            case "sql" -> SqlCommand.run(terminal, rest);
             case "schema" -> SchemaCommand.run(terminal, rest);
             case "groups" -> GroupList.run(terminal, rest);
             case "group" -> Group.run(terminal, rest);

@@ -43,7 +43,8 @@ class HelpTest {
 
     /// The words after `moldau`, or a script's name without `.sh` and its words.
     private static List<String> words(String line) {
-        var words = new ArrayList<>(List.of(line.replace(".sh", "").split(" +")));
+        var words = new ArrayList<>(Pattern.compile("\"([^\"]*)\"(?!\\S)|\\S+").matcher(line.replace(".sh", ""))
+                .results().map(word -> word.group(word.group(1) == null ? 0 : 1)).toList());
         if (words.getFirst().equals("moldau")) words.removeFirst();
         return words;
     }

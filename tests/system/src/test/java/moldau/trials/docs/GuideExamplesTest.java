@@ -101,10 +101,12 @@ class GuideExamplesTest {
         reader.type("./moldau");
         reader.follow(Page.of("docs/develop/share-groups.md"));
         reader.follow(Page.of("docs/develop/schema-registry.md"));
+        reader.follow(Page.of("docs/develop/csv-and-sql.md"));
         reader.follow(Page.of("docs/operate/quotas.md"));
 
         assertEquals(10, reader.output("--share workers").lines().count());
         assertEquals("{\"total\":120}\n", reader.output("--decode"));
+        assertTrue(reader.output("sum(total) from sales").contains("127.5"));
         assertTrue(reader.output("quota ls").contains("batch"));
     }
 

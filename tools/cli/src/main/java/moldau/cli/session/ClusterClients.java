@@ -9,6 +9,7 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
+import moldau.client.Shape;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -145,6 +146,11 @@ public final class ClusterClients implements AutoCloseable {
     /// @param chosen settings that options stand for: they beat those of the connection
     public Consumer consumer(Map<String, String> chosen) {
         return Consumer.open(with(chosen));
+    }
+
+    /// As above, for a consumer that gives its records another shape.
+    public Consumer consumer(Map<String, String> chosen, Shape<?> shape) {
+        return Consumer.open(null, with(chosen), shape, List.of());
     }
 
     /// What a command likes better than a client's default, for the clients that are opened from now on. What the

@@ -8,12 +8,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Lines of an input, as bytes: what they mean is the reader's. Ends are `\n` or `\r\n`, or what the reader says.
+/// A text that has no `\n` at all has `\r` as its line ends.
 public final class Lines {
+    private static final int BUFFER_SIZE = 64 * 1024;
+    /// Far more than a record may have by default, and little enough for the heap to hold a few copies.
+    private static final int LINE_BYTES_MAX = (int) Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+
     private final BufferedInputStream in;
     private final Line line = new Line();
     /// Null for the ends of lines.
     private final byte[] delimiter;
     private boolean isRead;
+    /// What ends a line; 0 until the start of the input has shown it.
+    private char lineEnd;
+    private long number;
 
     public Lines(InputStream in) {
         this(in, null);
@@ -21,19 +29,21 @@ public final class Lines {
 
     /// @param delimiter what ends each; if it is empty, only the end of the input does
     public Lines(InputStream in, byte[] delimiter) {
-        this.in = new BufferedInputStream(in, 64 * 1024);
+        this.in = new BufferedInputStream(in, BUFFER_SIZE);
         this.delimiter = delimiter;
     }
 
     /// @return null at the end of the input
     public byte[] next() {
         line.reset();
+        number++;
         try {
             if (delimiter != null) return nextDelimited();
+            if (lineEnd == 0) lineEnd = findLineEnd();
             int b;
             while ((b = in.read()) >= 0) {
-                if (b == '\n') return whole();
-                line.write(b);
+                if (b == lineEnd) return whole();
+                add(b);
             }
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be read: " + e.getMessage());
@@ -41,15 +51,42 @@ public final class Lines {
         return line.size() == 0 ? null : whole();
     }
 
+    private char findLineEnd() throws IOException {
+        in.mark(BUFFER_SIZE);
+        boolean hasReturn = false;
+        int b = 0;
+        // Binary data has control characters, and its returns are not line ends.
+        for (int i = 0; i < BUFFER_SIZE - 1 && ((b = in.read()) >= ' ' || b == '\t' || b == '\r'); i++) {
+            hasReturn |= b == '\r';
+        }
+        boolean hasOnlyReturns = hasReturn && (b < 0 || b >= ' ' || b == '\t' || b == '\r' && in.read() != '\n');
+        in.reset();
+        return hasOnlyReturns ? '\r' : '\n';
+    }
+
+    private void add(int b) {
+        if (line.size() == LINE_BYTES_MAX) throw tooLong();
+        line.write(b);
+    }
+
+    private Failure tooLong() {
+        String what = delimiter == null ? "line " + number : delimiter.length == 0 ? "the input" : "record " + number;
+        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
+                        what + " is longer than " + (LINE_BYTES_MAX >> 20) + " MiB, which is too much for one record")
+                .hint("if that is intended", "raise max.request.size, and the heap with KAFKA_HEAP_OPTS");
+    }
+
     private byte[] nextDelimited() throws IOException {
         if (delimiter.length == 0) {
             if (isRead) return null;
             isRead = true;
-            return in.readAllBytes();
+            byte[] all = in.readNBytes(LINE_BYTES_MAX + 1);
+            if (all.length > LINE_BYTES_MAX) throw tooLong();
+            return all;
         }
         int b;
         while ((b = in.read()) >= 0) {
-            line.write(b);
+            add(b);
             if (line.endsWith(delimiter)) return Arrays.copyOf(line.toByteArray(), line.size() - delimiter.length);
         }
         return line.size() == 0 ? null : line.toByteArray();

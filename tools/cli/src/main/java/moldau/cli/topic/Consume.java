@@ -1,6 +1,5 @@
 package moldau.cli.topic;
 
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +11,6 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
@@ -23,7 +21,6 @@ import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.registry.rule.RegistryError;
-import moldau.wire.batch.Header;
 
 /// `moldau consume TOPIC...`: prints events, from an offset on or as a member of a group.
 public final class Consume {
@@ -36,12 +33,13 @@ public final class Consume {
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Decoding.addTo(Session.grammar("moldau consume TOPIC..."
                 + " [--from-beginning | -o offset] [-n count] [--exit] [-p partition]"
-                + " [-g group | --share group] [-f format | -o json] [--decode] [--where condition]")
+                + " [-g group | --share group] [-f format | -o json | -o csv] [--decode] [--where condition]")
                 .flag("--from-beginning", "start at the earliest offset")
                 .flag("--latest", "read only new records (default)")
-                .value("-o,--offset,--output", "offset|json",
+                .value("-o,--offset,--output", "offset|json|csv",
                         "where to read: start, end, 42, -10, +5, 100:200, :end, @-5m or @2026-11-01; the value json"
-                                + " prints one line of JSON for each record")
+                                + " prints one line of JSON for each record, and csv a table of decoded records")
+                .value("--columns", "a,b.c", "with -o csv: the fields to print (default: those of the first records)")
                 .value("-n,--max", "count", "stop after this many records")
                 .flag("--exit", "stop at the current end of the partitions")
                 .flag("--follow", "wait for new records at the end (default, except for a range in several partitions)")
@@ -62,14 +60,12 @@ public final class Consume {
 
     private static Span span(Arguments given) {
         Span span = given.has("--from-beginning") ? Span.BEGINNING : Span.LATEST;
-        for (String each : given.all("--output")) {
-            if (!each.equals("json")) span = Span.parse(each, System.currentTimeMillis(), given.grammar());
-        }
+        for (String each : offsets(given)) span = Span.parse(each, System.currentTimeMillis(), given.grammar());
         return span;
     }
 
     private static List<String> offsets(Arguments given) {
-        return given.all("--output").stream().filter(each -> !each.equals("json")).toList();
+        return given.all("--output").stream().filter(each -> !RecordPrinter.LAYOUTS.contains(each)).toList();
     }
 
     /// How often it is said where to begin.
@@ -86,9 +82,7 @@ public final class Consume {
         if (starts(given) > 1) {
             throw given.grammar().misused("give only one of --from-beginning, --latest and -o OFFSET");
         }
-        if (given.has("--format") && given.all("--output").contains("json")) {
-            throw given.grammar().misused("-f and -o json cannot be used together");
-        }
+        RecordPrinter.check(given);
         Span span = span(given);
         if (given.has("--group") && !span.equals(Span.BEGINNING) && !span.equals(Span.LATEST)) {
             throw given.grammar().misused("a group continues at its committed offsets: with -g, -o can only be start"
@@ -105,7 +99,7 @@ public final class Consume {
         Span span = isEarliest ? Span.BEGINNING : span(given);
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
-        Printer printer = printer(terminal.out(), given, new Decoding(terminal, given, cluster));
+        var printer = new RecordPrinter(terminal, given, new Decoding(terminal, given, cluster));
         if (given.has("--share")) {
             ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING), printer::print);
             return Exit.OK;
@@ -116,6 +110,7 @@ public final class Consume {
             var reading = new Reading(terminal, printer, stopping, max);
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
             else alone(reading, given, cluster, wanted.names(cluster, given.grammar()), span, settings);
+            printer.pause();
         }
         return Exit.OK;
     }
@@ -202,12 +197,12 @@ public final class Consume {
     /// What is printed of what a consumer reads.
     private static final class Reading {
         private final Terminal terminal;
-        private final Printer printer;
+        private final RecordPrinter printer;
         private final Stopping stopping;
         private long left;
         private Map<TopicPartition, Long> from = Map.of();
 
-        Reading(Terminal terminal, Printer printer, Stopping stopping, long max) {
+        Reading(Terminal terminal, RecordPrinter printer, Stopping stopping, long max) {
             this.terminal = terminal;
             this.printer = printer;
             this.stopping = stopping;
@@ -263,7 +258,8 @@ public final class Consume {
             }
             unprinted.forEach(consumer::seek);
             consumer.pause(unprinted.keySet());
-            terminal.out().flush();
+            if (records.isEmpty()) printer.pause();
+            else printer.flush();
         }
 
         /// A group commits its positions as it leaves: where the registry fails, they go back to what is not printed.
@@ -277,52 +273,5 @@ public final class Consume {
                 throw e;
             }
         }
-    }
-
-    private interface Printer {
-        /// @return false if it is not wanted
-        boolean print(Received record);
-    }
-
-    private static Printer printer(PrintStream out, Arguments given, Decoding decoding) {
-        java.util.function.Consumer<Decoding.Printed> layout = layout(out, given);
-        return record -> {
-            Decoding.Printed printed = decoding.apply(record);
-            if (printed != null) layout.accept(printed);
-            return printed != null;
-        };
-    }
-
-    private static java.util.function.Consumer<Decoding.Printed> layout(PrintStream out, Arguments given) {
-        if (given.has("--format")) {
-            Format format = Format.parse(given.get("--format", ""), given.grammar());
-            return printed -> format.print(out, printed.record());
-        }
-        if (given.all("--output").contains("json")) return printed -> out.println(json(printed));
-        return printed -> {
-            byte[] value = printed.record().value();
-            if (value != null) out.write(value, 0, value.length);
-            out.println();
-        };
-    }
-
-    private static Json json(Decoding.Printed printed) {
-        Received record = printed.record();
-        Json json = new Json().begin().put("topic", record.topic()).put("partition", record.partition())
-                .put("offset", record.offset()).put("timestamp", record.timestampMs());
-        if (printed.isKeyJson()) json.putJson("key", Format.text(record.key()));
-        else JsonEvents.put(json, "key", record.key());
-        if (printed.isValueJson()) json.putJson("value", Format.text(record.value()));
-        else JsonEvents.put(json, "value", record.value());
-        if (!record.headers().isEmpty()) {
-            json.beginList("headers");
-            for (Header each : record.headers()) {
-                json.begin().put("key", each.key());
-                JsonEvents.put(json, "value", Format.copy(each.value()));
-                json.end();
-            }
-            json.endList();
-        }
-        return json.end();
     }
 }

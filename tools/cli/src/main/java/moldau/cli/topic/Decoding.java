@@ -1,7 +1,6 @@
 package moldau.cli.topic;
 
 import java.io.PrintStream;
-import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -23,18 +22,21 @@ final class Decoding {
 
     private final PrintStream err;
     private final boolean decodes;
+    private final boolean isForColumns;
     /// Null where nothing is asked for.
     private final RecordDecoder decoder;
-    private final Predicate<Received> wanted;
+    private final Where wanted;
     private int warnings;
+    private boolean hasExplained;
 
     Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
         err = terminal.err();
-        decodes = given.has("--decode");
+        isForColumns = given.all("--output").contains("csv");
+        decodes = given.has("--decode") || isForColumns;
         boolean isAsked = decodes || given.has("--where");
         decoder = isAsked ? new RecordDecoder(RegistryOption.open(terminal, given, cluster)) : null;
         try {
-            wanted = isAsked ? Where.of(given.get("--where", "")) : null;
+            wanted = isAsked ? Where.parse(given.get("--where", "")) : null;
         } catch (IllegalArgumentException e) {
             throw given.grammar().misused("--where: " + e.getMessage());
         }
@@ -45,11 +47,12 @@ final class Decoding {
                 .flag("--decode", "print Avro, Protobuf and JSON Schema records (using the registry), CBOR and"
                         + " MessagePack as JSON")
                 .value("--where", "condition",
-                        "print only records that match, such as 'value.total > 100 and key = \"a\"'"));
+                        "print only records that match, such as 'total > 100 and key = \"a\"'"));
     }
 
     static void check(Arguments given) {
-        if (!given.has("--where")) given.require(RegistryOption.NAME, "--decode");
+        boolean mayDecode = given.has("--where") || given.all("--output").contains("csv");
+        if (!mayDecode) given.require(RegistryOption.NAME, "--decode");
         // What a worker passes over no other would get.
         given.exclude("--where", "--share");
     }
@@ -59,9 +62,19 @@ final class Decoding {
         if (decoder == null) return new Printed(record, false, false);
         Decoded key = checked(decoder.key(record), record, "key");
         Decoded value = checked(decoder.value(record), record, "value");
-        if (!wanted.test(RecordDecoder.searchable(record, key, value))) return null;
+        Received searchable = RecordDecoder.searchable(record, key, value);
+        if (!wanted.test(searchable)) return null;
+        if (isForColumns) return new Printed(searchable, isJson(key), isJson(value));
         if (!decodes) return new Printed(record, false, false);
         return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value));
+    }
+
+    /// Says once why a comparison could not be made with any record so far, if that is so.
+    void explain() {
+        String remarks = wanted == null || hasExplained ? "" : wanted.remarks();
+        if (remarks.isEmpty()) return;
+        hasExplained = true;
+        err.println("% --where: " + remarks);
     }
 
     private static boolean isJson(Decoded decoded) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import moldau.cli.csv.CsvOptions;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
@@ -31,13 +32,14 @@ import moldau.wire.batch.Header;
 public final class Produce {
     /// Files come faster than keys are pressed: four times the default.
     private static final String BATCH_BYTES = "65536";
+    private static final String REQUEST_SIZE = "max.request.size";
 
     private Produce() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Encodings.addTo(Session.grammar(
+        Arguments given = Session.read(terminal, CsvOptions.addTo(Encodings.addTo(Session.grammar(
                 "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n']"
-                        + " [-D delimiter | --whole | --json] [--encode] [file...]")
+                        + " [-D delimiter | --whole | --json | --csv] [--encode] [file...]")
                 .value("-k,--key", "key", "the key of every record")
                 .value("-H,--header", "name=value", "add this header to every record; can be repeated")
                 .value("-p,--partition", "number", "the partition to write to (default: chosen by the key)")
@@ -49,7 +51,7 @@ public final class Produce {
                 .flag("--json", "read each line as JSON, in the format of consume -o json")
                 .flag("-Z,--tombstone", "send an empty value as null (a tombstone)")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
-                .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)")), words);
+                .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)"))), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic is required");
         String topic = given.words().getFirst();
@@ -64,6 +66,7 @@ public final class Produce {
 
     private static long produce(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
         var events = new Events(given, topic);
+        CsvOptions csv = CsvOptions.of(given);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
         long bytes = bytes(files);
@@ -73,6 +76,14 @@ public final class Produce {
         cluster.awaitTopic(topic);
         try (Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
+            if (csv != null) {
+                try (var rows = new CsvImport(terminal, csv, encodings, topic, events::completed)) {
+                    int bytesMax = Integer.parseInt(cluster.settings().getOrDefault(REQUEST_SIZE, "1048576").strip());
+                    if (files.isEmpty()) rows.check(null, bytesMax);
+                    for (String file : files) rows.check(file, bytesMax);
+                    return rows.send(producer);
+                }
+            }
             var pump = new Pump(producer, events, encodings, parting);
             if (files.isEmpty()) {
                 pump.send(terminal.in(), null);
@@ -82,7 +93,7 @@ public final class Produce {
                     for (String file : files) pump.send(file, done -> progress.at(read.addAndGet(done)));
                 }
             }
-            return pump.count;
+            return pump.deliveries.count();
         }
     }
 
@@ -113,8 +124,6 @@ public final class Produce {
         private final Encodings encodings;
         private final Parting parting;
         private final Deliveries deliveries = new Deliveries();
-        /// Of all inputs.
-        private long count;
 
         Pump(Producer producer, Events events, Encodings encodings, Parting parting) {
             this.producer = producer;
@@ -145,10 +154,8 @@ public final class Produce {
             try {
                 for (byte[] line; (line = lines.next()) != null; number++) {
                     if (number == 1 && !parting.isWhole()) line = withoutMark(line);
-                    if (events.isOne(line)) {
-                        deliveries.watch(producer.send(encodings.apply(events.of(line, number), number)));
-                        count++;
-                    }
+                    Event event = event(line, number);
+                    if (event != null) deliveries.watch(producer.send(event), file, number);
                     if (lines.mayWait()) producer.flush();
                     deliveries.check();
                 }
@@ -159,6 +166,18 @@ public final class Produce {
             deliveries.check();
         }
 
+        /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
+        private Event event(byte[] line, long number) {
+            boolean isBlank = isBlank(line);
+            if (isBlank && events.isJson) return null;
+            try {
+                return encodings.apply(events.of(line, number), number);
+            } catch (Failure misfit) {
+                if (!parting.isWhole() && isBlank) return null;
+                throw misfit;
+            }
+        }
+
         /// Who mends the input and tries again must know what not to send twice.
         ///
         /// @param number of the line that was not sent; 0 if no line is at fault
@@ -166,11 +185,17 @@ public final class Produce {
             producer.flush();
             deliveries.check();
             if (file != null && number > 0) bad.hint("in", file);
+            long count = deliveries.count();
             if (count == 0) return bad.hint("written", "nothing");
             bad.hint("written", count + (count == 1 ? " record" : " records") + " before this error, none after it");
             if (number == 0 || parting.delimiter() != null) return bad;
             return bad.hint("after fixing it", "send only the rest, for example with tail -n +" + number);
         }
+    }
+
+    private static boolean isBlank(byte[] line) {
+        for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return false;
+        return true;
     }
 
     /// A text's byte-order mark is no part of its first line.
@@ -223,16 +248,18 @@ public final class Produce {
         /// What would have to be passed over is not taken.
         private void check(Arguments given) {
             for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
+            for (String each : List.of("--json", "--whole", "--delimiter", "--format", "--tombstone")) {
+                given.exclude("--csv", each);
+            }
+            given.exclude("--key", "--key-column");
             if (format == null) return;
             if (format.has('k')) given.exclude("--key", "--format");
             if (format.has('p')) given.exclude("--partition", "--format");
         }
 
-        /// Between lines of JSON an empty one is none; elsewhere it is an empty value.
-        boolean isOne(byte[] line) {
-            if (!isJson) return true;
-            for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return true;
-            return false;
+        /// A record of a CSV file, with the partition, key and headers that the command line gives to all records.
+        Event completed(Event row) {
+            return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), headers);
         }
 
         Event of(byte[] line, long number) {

@@ -1,0 +1,136 @@
+package moldau.cli.csv;
+
+import java.text.Normalizer;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.registry.format.FieldType;
+import moldau.registry.format.FieldType.Kind;
+import moldau.registry.json.PlainJson;
+
+/// One column. It first sees all its cells, then settles on one type for them, and then converts them. So `10115` is a
+/// text in a column that also has `01067`, wherever in the file that is.
+final class CsvColumn {
+    /// What spreadsheets and databases write for a missing number.
+    private static final Set<String> MISSING = Set.of("null", "NULL", "\\N", "NA", "N/A", "n/a", "#N/A", "NaN", "-");
+    /// A sign or leading zeros, which are harmless where a schema asks for a number.
+    private static final Pattern PADDING = Pattern.compile("^\\+?0*(?=\\d)|(?<=^-)0+(?=\\d)");
+    /// How accountants write negative numbers: `(7.5)` and `7.5-`.
+    private static final Pattern BOOKED_NEGATIVE = Pattern.compile("\\((\\d[^()]*)\\)|(\\d.*)-");
+    private static final Pattern FULL_WIDTH = Pattern.compile("[０-９．，－]");
+
+    private record Cell(long line, String text) {}
+
+    final String name;
+    private final FieldType declared;
+    private long numbers;
+    private long booleans;
+    private long texts;
+    /// Without one, numbers in brackets are footnotes or area codes.
+    private boolean hasOrdinaryNumber;
+    /// The first cell of each sort; null until there is one.
+    private Cell firstText;
+    private Cell onlyWithPoint;
+    private Cell onlyWithComma;
+    /// Such as `1,234`, which is another number in each notation.
+    private Cell ambiguous;
+    private Kind kind;
+    private Notation notation = Notation.POINT;
+
+    /// @param declared by a schema or by the user; [Kind#ANY] to go by the cells
+    CsvColumn(String name, FieldType declared) {
+        this.name = name;
+        this.declared = declared;
+    }
+
+    void see(long line, String text) {
+        if (declared.kind() != Kind.ANY && declared.kind() != Kind.NUMBER) return;
+        String cell = plain(text);
+        if (cell.isEmpty() || MISSING.contains(cell)) return;
+        boolean withPoint = Notation.POINT.accepts(cell);
+        boolean withComma = Notation.COMMA.accepts(cell);
+        hasOrdinaryNumber |= (withPoint || withComma) && !text.startsWith("(") && !text.endsWith("-");
+        if (withPoint || withComma) numbers++;
+        else if (isBoolean(cell)) booleans++;
+        else if (texts++ == 0) firstText = new Cell(line, text);
+        if (withPoint && !withComma && onlyWithPoint == null) onlyWithPoint = new Cell(line, cell);
+        if (withComma && !withPoint && onlyWithComma == null) onlyWithComma = new Cell(line, cell);
+        boolean hasSeparator = cell.indexOf('.') >= 0 || cell.indexOf(',') >= 0;
+        if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
+    }
+
+    /// The cell as it is read if it is a number.
+    private String plain(String text) {
+        String cell = text.strip();
+        if (FULL_WIDTH.matcher(cell).lookingAt()) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        Matcher negative = BOOKED_NEGATIVE.matcher(cell);
+        if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
+        return declared.kind() == Kind.NUMBER ? PADDING.matcher(cell).replaceFirst("") : cell;
+    }
+
+    private static boolean isBoolean(String cell) {
+        return cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false");
+    }
+
+    private boolean isNumeric() {
+        return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0;
+    }
+
+    /// Whether this line has the only cell that keeps the column from being one of numbers.
+    boolean hasUnitIn(long line) {
+        return texts == 1 && numbers > 1 && firstText.line == line && !firstText.text.matches(".*\\d\\d.*");
+    }
+
+    /// The notation that the numbers of this column prove; null if they prove none.
+    Notation provenNotation() {
+        if (!isNumeric() || (onlyWithPoint == null) == (onlyWithComma == null)) return null;
+        return onlyWithPoint != null ? Notation.POINT : Notation.COMMA;
+    }
+
+    /// @param given by the user; null if none is
+    /// @param ofFile what the other columns prove; null if they prove nothing
+    /// @param notice is told if a column of numbers is read as text because of a few cells
+    void settle(Notation given, Notation ofFile, char separator, Consumer<String> notice) {
+        kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
+                : booleans > 0 && numbers + texts == 0 ? Kind.BOOLEAN : Kind.TEXT;
+        if (kind == Kind.TEXT && texts > 0 && numbers >= texts && !firstText.text.matches("\\+?\\d+")) {
+            notice.accept("column " + CsvProblems.quoted(name) + " is read as text, because line " + firstText.line
+                    + " has " + CsvProblems.quoted(firstText.text));
+        }
+        if (kind != Kind.NUMBER) return;
+        if (given == null && onlyWithPoint != null && onlyWithComma != null) {
+            throw CsvProblems.at(onlyWithComma.line, "column " + CsvProblems.quoted(name) + " has "
+                            + CsvProblems.quoted(onlyWithComma.text) + " with a decimal comma, but line "
+                            + onlyWithPoint.line + " has " + CsvProblems.quoted(onlyWithPoint.text))
+                    .hint("to keep them as text", "--text-columns " + CsvProblems.quoted(name));
+        }
+        Notation known = given != null ? given : provenNotation() != null ? provenNotation() : ofFile;
+        if (known != null) notation = known;
+        // Where commas separate the cells, a point is the decimal separator.
+        if (known != null || ambiguous == null || separator == ',' && ambiguous.text.contains(".")) return;
+        throw CsvProblems.at(ambiguous.line, CsvProblems.quoted(ambiguous.text) + " in column "
+                        + CsvProblems.quoted(name) + " may have a decimal separator or a thousands separator")
+                .hint("say which one is decimal", "--decimal point or --decimal comma");
+    }
+
+    /// The cell as [PlainJson] represents values; null if it is empty.
+    Object value(long line, String text) {
+        if (kind == Kind.TEXT) return text.isEmpty() && !declared.isRequired() ? null : text;
+        String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
+        if (cell.isEmpty() || MISSING.contains(cell)) return null;
+        if (kind == Kind.NUMBER && notation.accepts(cell)) return notation.parse(cell);
+        if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
+            return cell.equals("1") || cell.equalsIgnoreCase("true");
+        }
+        String where = CsvProblems.quoted(cell) + " in column " + CsvProblems.quoted(name);
+        if (kind != Kind.STRUCTURE) {
+            throw CsvProblems.at(line, where + " is not " + (kind == Kind.NUMBER ? "a number" : "true or false"));
+        }
+        try {
+            return PlainJson.read(cell);
+        } catch (IllegalArgumentException e) {
+            throw CsvProblems.at(line, where + " is not a JSON object or list, which the schema requires");
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package moldau.cli.csv;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
+import moldau.client.Event;
+import moldau.registry.format.FieldType;
+import moldau.registry.format.FieldType.Kind;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.CsvColumns;
+import moldau.registry.record.CsvLine;
+import moldau.registry.record.RecordFields;
+import moldau.registry.record.TimeText;
+
+/// A CSV file whose rows become records. Opening it reads all of it, so that the types of its columns and most of its
+/// errors are known before a record is sent. Only one row at a time is in memory.
+///
+/// A file that Moldau has exported is recognized by its column `_offset`. Its keys and timestamps are restored, and
+/// quotes in it mark text.
+public final class CsvFile {
+    private static final Pattern TOTALS =
+            Pattern.compile("(?i)(grand )?(totals?|totale|totaal|sum|summe|gesamt|gesamtsumme|somme|suma):?");
+    private static final FieldType UNDECLARED = new FieldType(Kind.ANY, false);
+    private static final FieldType TEXT = new FieldType(Kind.TEXT, false);
+    private static final List<String> NOT_FIELDS =
+            List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
+
+    /// A row as a record.
+    ///
+    /// @param key null for none
+    /// @param timestampMs [Event#NOW] for none
+    /// @param value JSON; null for a tombstone
+    public record Entry(long line, String key, long timestampMs, String value) {}
+
+    private final Path file;
+    private final CsvEncoding encoding;
+    private final CsvLayout layout;
+    private final List<String> names;
+    private final List<CsvColumn> columns = new ArrayList<>();
+    private final boolean isExport;
+    private final boolean hasSchema;
+    private final int keyIndex;
+    private final int timeIndex;
+
+    private CsvFile(Path file, CsvEncoding encoding, CsvLayout layout, CsvOptions options,
+            Map<String, FieldType> schema) {
+        this.file = file;
+        this.encoding = encoding;
+        this.layout = layout;
+        this.names = layout.names();
+        this.isExport = names.contains(CsvColumns.OFFSET);
+        this.hasSchema = !schema.isEmpty();
+        this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
+        this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
+        List<Integer> texts = options.textColumns().stream().map(each -> index(each, null)).toList();
+        for (String each : names) {
+            String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
+            if (columns.stream().anyMatch(column -> column.name.equals(field))) {
+                throw CsvProblems.of("two columns stand for the field " + CsvProblems.quoted(field));
+            }
+            boolean isText = texts.contains(columns.size()) || NOT_FIELDS.contains(each);
+            columns.add(new CsvColumn(field, isText ? TEXT : schema.getOrDefault(field, UNDECLARED)));
+        }
+    }
+
+    /// @param schema the fields that the values must have; empty without a schema
+    /// @param notice is told what was guessed or skipped
+    /// @return null if the file has no rows
+    public static CsvFile open(Path file, CsvOptions options, Map<String, FieldType> schema, Consumer<String> notice)
+            throws IOException {
+        CsvEncoding encoding = CsvEncoding.of(file, options.charset(), notice);
+        CsvLayout layout = CsvLayout.of(file, encoding, options, notice);
+        if (layout == null) return null;
+        var csv = new CsvFile(file, encoding, layout, options, schema);
+        csv.settleTypes(options, notice);
+        return csv;
+    }
+
+    /// The candidate that is this name, or else that differs from it only in letter case, spaces or underscores.
+    private static String alike(String name, Collection<String> candidates) {
+        if (candidates.contains(name) || NOT_FIELDS.contains(name)) return name;
+        return candidates.stream().filter(each -> plain(each).equals(plain(name))).findFirst().orElse(null);
+    }
+
+    private static String plain(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
+    }
+
+    /// The position of the column that the user has named, or else of the column `otherwise`; -1 for neither.
+    private int index(String given, String otherwise) {
+        int index = names.indexOf(given == null ? otherwise : alike(given, names));
+        if (index >= 0 || given == null) return index;
+        throw CsvProblems.of("there is no column " + CsvProblems.quoted(given))
+                .hint("the columns", Printable.escape(String.join(", ", names)));
+    }
+
+    private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
+        var first = new ArrayList<CsvRow>(1);
+        CsvRow last = eachRow(row -> {
+            if (first.isEmpty()) first.add(row);
+            for (int i = 0; i < columns.size(); i++) {
+                if (!isMarkedAsText(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
+            }
+        });
+        if (last != null && !options.isLayoutGiven() && !isExport && columns.size() > 1) {
+            refuseUnits(first.getFirst());
+            refuseTotals(last);
+        }
+        List<Notation> proven =
+                columns.stream().map(CsvColumn::provenNotation).filter(Objects::nonNull).distinct().toList();
+        Notation given = options.decimal() == 0 ? null : Notation.of(options.decimal());
+        for (CsvColumn each : columns) {
+            each.settle(given, proven.size() == 1 ? proven.getFirst() : null, layout.separator(), notice);
+        }
+    }
+
+    private boolean isMarkedAsText(CsvRow row, int index) {
+        return isExport && !hasSchema && row.quoted().get(index);
+    }
+
+    private void refuseUnits(CsvRow first) {
+        boolean hasNumber = first.cells().stream().anyMatch(each -> each.matches("[-+]?\\d.*"));
+        if (hasNumber || columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
+        throw CsvProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
+                        + " units or to be a second header; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    private void refuseTotals(CsvRow last) {
+        String label = last.cells().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
+        if (!TOTALS.matcher(label).matches()) return;
+        throw CsvProblems.at(last.line(), "the last row begins with " + CsvProblems.quoted(label)
+                        + ", so it seems to be a sum of the others; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    /// @return the last row; null if there is none
+    private CsvRow eachRow(Consumer<CsvRow> reader) throws IOException {
+        CsvRow last = null;
+        try (var rows = new CsvRows(encoding.open(file), layout.separator(), true)) {
+            for (CsvRow row; (row = rows.next()) != null; ) {
+                if (row.line() <= layout.header().line() || repeatsHeader(row)) continue;
+                if (row.cells().size() < names.size() || row.width() > names.size()) {
+                    int count = row.width() > names.size() ? row.width() : row.cells().size();
+                    throw CsvProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
+                                    + ", but there are " + names.size() + " column names")
+                            .hint("cells are separated by", CsvProblems.quoted(String.valueOf(layout.separator())))
+                            .hint("the row begins with", CsvProblems.quoted(row.cells().getFirst()));
+                }
+                reader.accept(row);
+                last = row;
+            }
+        }
+        return last;
+    }
+
+    /// Files that were joined have their header several times, and perhaps a byte-order mark before it.
+    private boolean repeatsHeader(CsvRow row) {
+        List<String> header = layout.header().cells();
+        return header.size() > 1 && row.cells().size() == header.size()
+                && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()))
+                && row.cells().getFirst().replace("\ufeff", "").equals(header.getFirst());
+    }
+
+    /// Reads the rows again, in their order.
+    public void forEach(Consumer<Entry> reader) throws IOException {
+        eachRow(row -> {
+            String key = keyIndex < 0 ? "" : text(row, keyIndex);
+            reader.accept(new Entry(row.line(), key.isEmpty() ? null : key, timestampMs(row), value(row)));
+        });
+    }
+
+    private String text(CsvRow row, int index) {
+        return isExport ? CsvLine.original(row.cells().get(index)) : row.cells().get(index);
+    }
+
+    private String value(CsvRow row) {
+        int whole = names.indexOf(CsvColumns.VALUE);
+        if (whole >= 0 && !text(row, whole).isEmpty()) return text(row, whole);
+        var fields = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (NOT_FIELDS.contains(names.get(i))) continue;
+            Object value = isMarkedAsText(row, i)
+                    ? structureOrText(text(row, i)) : columns.get(i).value(row.line(), text(row, i));
+            // A field that is left out gets the schema's default.
+            if (value != null || !hasSchema && !isExport) fields.put(columns.get(i).name, value);
+        }
+        return isExport && fields.isEmpty() ? null : PlainJson.write(fields);
+    }
+
+    private static Object structureOrText(String cell) {
+        try {
+            return cell.startsWith("{") || cell.startsWith("[") ? PlainJson.read(cell) : cell;
+        } catch (IllegalArgumentException e) {
+            return cell;
+        }
+    }
+
+    private long timestampMs(CsvRow row) {
+        String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
+        if (cell.isEmpty()) return Event.NOW;
+        // A shorter number is a spreadsheet's count of days, or a date without separators.
+        Instant time = cell.matches("\\d{9,19}") ? TimeText.ofEpoch(RecordFields.number(cell)) : TimeText.parse(cell);
+        if (time != null && time.toEpochMilli() >= 0) return time.toEpochMilli();
+        throw CsvProblems.at(row.line(), CsvProblems.quoted(cell) + " in column "
+                        + CsvProblems.quoted(names.get(timeIndex)) + " is not a time since 1970")
+                .hint("write times like", "2026-03-01, 2026-03-01 14:30 (UTC), 2026-03-01T14:30:00+01:00");
+    }
+}

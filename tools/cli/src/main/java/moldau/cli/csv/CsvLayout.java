@@ -1,0 +1,146 @@
+package moldau.cli.csv;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import moldau.cli.terminal.Failure;
+import moldau.registry.record.CsvLine;
+
+/// Where the table is in a file: what separates its cells, and which row has its column names.
+///
+/// @param header its line is 0 if the names come from the command line
+record CsvLayout(char separator, CsvRow header) {
+    /// In the order in which they win a tie. Commas also occur within texts and numbers.
+    private static final String SEPARATORS = "\t;|,";
+    private static final int SAMPLE_ROWS = 100;
+    private static final int SAMPLE_CHARS = 1 << 20;
+    /// Excel reads such a first line as the name of the separator.
+    private static final String SEPARATOR_LINE = "sep=";
+    private static final String NUMBER_OR_TIME = "[-+]?\\d[\\d.,:/T -]*Z?";
+
+    /// @param notice is told of lines that are skipped
+    /// @return null if the file has no rows
+    static CsvLayout of(Path file, CsvEncoding encoding, CsvOptions options, Consumer<String> notice)
+            throws IOException {
+        char declared = declaredSeparator(file, encoding);
+        char separator = options.separator() != 0 ? options.separator() : declared;
+        if (separator == 0) separator = detectSeparator(file, encoding, options.headerLine());
+        if (!options.names().isEmpty()) return new CsvLayout(separator, new CsvRow(0, options.names(), null));
+        int firstLine = Math.max(options.headerLine(), declared == 0 ? 1 : 2);
+        List<CsvRow> sample = sample(encoding.open(file), separator, firstLine);
+        if (options.headerLine() > 0 && (sample.isEmpty() || sample.getFirst().line() != options.headerLine())) {
+            throw CsvProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");
+        }
+        if (sample.isEmpty()) return null;
+        CsvRow header = options.headerLine() > 0 ? sample.getFirst() : findHeader(sample);
+        if (header != sample.getFirst()) {
+            notice.accept("the column names are in line " + header.line() + "; the lines before it are skipped");
+        }
+        return new CsvLayout(separator, header);
+    }
+
+    private static char declaredSeparator(Path file, CsvEncoding encoding) throws IOException {
+        var start = new char[SEPARATOR_LINE.length() + 2];
+        try (Reader text = new BufferedReader(encoding.open(file))) {
+            boolean isDeclared = text.read(start) > 0 && new String(start).matches(SEPARATOR_LINE + "[^\"][\r\n]");
+            return isDeclared ? start[SEPARATOR_LINE.length()] : 0;
+        }
+    }
+
+    /// The separator that splits the most rows into one and the same number of cells.
+    private static char detectSeparator(Path file, CsvEncoding encoding, int firstLine) throws IOException {
+        char best = ',';
+        long bestCount = 0;
+        for (char each : SEPARATORS.toCharArray()) {
+            List<CsvRow> rows = sample(encoding.open(file), each, firstLine);
+            long count = rows.stream().filter(row -> row.cells().size() > 1 && !hasStrayQuote(row))
+                    .collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
+                    .entrySet().stream().map(Map.Entry::getValue).max(Comparator.naturalOrder()).orElse(0L);
+            // A file of one column may have this character in a few of its texts.
+            if (count > bestCount && (count > 1 || rows.size() == 1 || rows.getFirst().cells().size() > 1)) {
+                best = each;
+                bestCount = count;
+            }
+        }
+        return best;
+    }
+
+    /// Whether the row looks as if a quoted cell was split at the wrong character.
+    private static boolean hasStrayQuote(CsvRow row) {
+        for (int i = 0; i < row.cells().size(); i++) {
+            if (!row.quoted().get(i) && row.cells().get(i).matches("(?s).*[\t;|,]\".*")) return true;
+        }
+        return false;
+    }
+
+    private static List<CsvRow> sample(Reader text, char separator, int firstLine) throws IOException {
+        var sample = new ArrayList<CsvRow>();
+        try (var rows = new CsvRows(text, separator, false)) {
+            long chars = 0;
+            for (CsvRow row; sample.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && (row = rows.next()) != null; ) {
+                if (row.line() < firstLine) continue;
+                sample.add(row);
+                chars += row.cells().stream().mapToInt(String::length).sum();
+            }
+        } catch (Failure unreadable) {
+            // With a wrong separator the rest may be unreadable. With the right one, reading all rows reports it.
+            if (sample.isEmpty()) throw unreadable;
+        }
+        return sample;
+    }
+
+    /// The first row that is neither a title nor a comment.
+    private static CsvRow findHeader(List<CsvRow> sample) {
+        int usual = usualFilling(sample);
+        for (CsvRow row : sample) {
+            boolean isComment = row.cells().getFirst().matches("(?s)#(\\s.*)?") && row.filled() != usual;
+            if (isComment || usual > 1 && row.filled() <= Math.max(1, usual / 2)) continue;
+            // Data frames leave the name of their index column empty.
+            int named = row.filled() + (row.cells().getFirst().isEmpty() ? 1 : 0);
+            if (named < usual) throw noHeader(row, "it has " + row.filled() + " names for " + usual + " columns");
+            for (String each : row.cells()) {
+                if (each.matches(NUMBER_OR_TIME)) throw noHeader(row, CsvProblems.quoted(each) + " looks like data");
+            }
+            return row;
+        }
+        throw noHeader(sample.getFirst(), "it looks like a comment");
+    }
+
+    /// The largest number of filled cells among the rows that have the most common number of cells.
+    private static int usualFilling(List<CsvRow> sample) {
+        int size = sample.stream().collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
+                .entrySet().stream()
+                .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .orElseThrow().getKey();
+        return sample.stream().filter(row -> row.cells().size() == size).mapToInt(CsvRow::filled).max().orElseThrow();
+    }
+
+    private static Failure noHeader(CsvRow row, String why) {
+        return CsvProblems.at(row.line(), "this row does not look like the column names: " + why)
+                .hint("to say which line has them", "--header-line " + row.line())
+                .hint("if the file has none", "--columns NAME,NAME,...")
+                .hint("if its cells are split wrongly", "--separator ';'");
+    }
+
+    /// The column names. A column without a name is called by its position, such as `column1`.
+    List<String> names() {
+        var names = new ArrayList<String>();
+        var seen = new HashSet<String>();
+        for (String cell : header.cells().subList(0, header.width())) {
+            String name = cell.isBlank() ? "column" + (names.size() + 1) : CsvLine.original(cell.strip());
+            if (!seen.add(name)) {
+                throw CsvProblems.at(Math.max(1, header.line()), "two columns are called " + CsvProblems.quoted(name));
+            }
+            names.add(name);
+        }
+        return names;
+    }
+}

@@ -1,0 +1,23 @@
+package moldau.cli.csv;
+
+import moldau.base.Printable;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+
+/// Words the reasons for refusing a CSV file.
+final class CsvProblems {
+    private CsvProblems() {}
+
+    static Failure of(String cause) {
+        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", cause);
+    }
+
+    static Failure at(long line, String cause) {
+        return of("line " + line + ": " + cause);
+    }
+
+    /// Text from the file, in quotes and safe for a terminal.
+    static String quoted(String text) {
+        return "'" + Printable.of(text) + "'";
+    }
+}

@@ -1,0 +1,37 @@
+package moldau.cli.sql;
+
+import org.duckdb.DuckDBColumnType;
+
+/// The type of a column. Times and JSON travel as numbers and texts, and the table's view converts them.
+enum ColumnType {
+    /// Only nulls were seen.
+    UNKNOWN(DuckDBColumnType.VARCHAR, "%s"),
+    BOOLEAN(DuckDBColumnType.BOOLEAN, "%s"),
+    INTEGER(DuckDBColumnType.BIGINT, "%s"),
+    REAL(DuckDBColumnType.DOUBLE, "%s"),
+    /// In microseconds, as `TIME` is.
+    DATE(DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
+    TIME(DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
+    JSON(DuckDBColumnType.VARCHAR, "%s::json"),
+    TEXT(DuckDBColumnType.VARCHAR, "%s");
+
+    final DuckDBColumnType carrier;
+    private final String conversion;
+
+    ColumnType(DuckDBColumnType carrier, String conversion) {
+        this.carrier = carrier;
+        this.conversion = conversion;
+    }
+
+    String converted(String column) {
+        return conversion.formatted(column);
+    }
+
+    /// The narrowest type that holds the values of both.
+    ColumnType with(ColumnType other) {
+        if (other == this || other == UNKNOWN) return this;
+        if (this == UNKNOWN) return other;
+        if (this == INTEGER && other == REAL || this == REAL && other == INTEGER) return REAL;
+        return this == DATE && other == TIME || this == TIME && other == DATE ? TIME : TEXT;
+    }
+}

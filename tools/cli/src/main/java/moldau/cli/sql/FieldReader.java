@@ -1,0 +1,126 @@
+package moldau.cli.sql;
+
+import java.io.StringWriter;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.cli.sql.TopicColumns.Column;
+import moldau.registry.record.TimeText;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// Takes the wanted fields out of JSON objects, and reads no further in each than it must. For one thread.
+final class FieldReader {
+    private static final JsonFactory JSON =
+            JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
+
+    private final TopicColumns known;
+    private final List<Column> wanted;
+    /// The position in `wanted`, by field name.
+    private final Map<String, Integer> positions = new HashMap<>();
+    /// The fields that have a column; null if other fields do not matter to the query.
+    private final Set<String> expected;
+
+    /// @param known is told of each value that does not fit its column, and of each field that is not expected
+    FieldReader(TopicColumns known, List<Column> wanted, Set<String> expected) {
+        this.known = known;
+        this.wanted = wanted;
+        this.expected = expected;
+        for (int i = 0; i < wanted.size(); i++) {
+            if (wanted.get(i).own() == null) positions.put(wanted.get(i).name(), i);
+        }
+    }
+
+    boolean wantsAny() {
+        return expected != null || !positions.isEmpty();
+    }
+
+    /// @param numbers the fields that a schema declares as numbers, although their values may be in quotes
+    /// @return false if the bytes are not a JSON object; all cells are then null
+    boolean read(byte[] json, int length, Set<String> numbers, Object[] cells) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json, 0, length)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) return false;
+            int missing = positions.size();
+            for (String name; (missing > 0 || expected != null) && (name = parser.nextName()) != null; ) {
+                parser.nextToken();
+                Integer position = positions.get(name);
+                if (position != null && cells[position] == null) {
+                    cells[position] = cell(parser, name, wanted.get(position).type(), numbers.contains(name));
+                    if (cells[position] != null) missing--;
+                } else if (expected != null && !expected.contains(name)) {
+                    known.widen(name, typeOf(parser, numbers.contains(name)));
+                }
+                parser.skipChildren();
+            }
+            return true;
+        } catch (JacksonException e) {
+            Arrays.fill(cells, null);
+            return false;
+        }
+    }
+
+    private Object cell(JsonParser parser, String name, ColumnType type, boolean isNumber) {
+        if (parser.currentToken() == JsonToken.VALUE_NULL) return null;
+        ColumnType seen = type == ColumnType.TEXT ? type : typeOf(parser, isNumber);
+        if (type.with(seen) != type) {
+            known.widen(name, seen);
+            return null;
+        }
+        boolean isQuoted = parser.currentToken() == JsonToken.VALUE_STRING;
+        return switch (type) {
+            case BOOLEAN -> parser.getBooleanValue();
+            case INTEGER -> isQuoted ? Long.parseLong(parser.getString()) : parser.getLongValue();
+            case REAL -> isQuoted ? Double.parseDouble(parser.getString()) : parser.getDoubleValue();
+            case DATE, TIME -> micros(TimeText.parse(parser.getString()));
+            default -> parser.currentToken().isStructStart() ? copied(parser) : parser.getString();
+        };
+    }
+
+    private static ColumnType typeOf(JsonParser parser, boolean isNumber) {
+        return switch (parser.currentToken()) {
+            case VALUE_NULL -> ColumnType.UNKNOWN;
+            case VALUE_TRUE, VALUE_FALSE -> ColumnType.BOOLEAN;
+            // A whole number of more than 64 bits keeps all its digits only as a text.
+            case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+                    ? ColumnType.TEXT : ColumnType.INTEGER;
+            case VALUE_NUMBER_FLOAT -> ColumnType.REAL;
+            case VALUE_STRING -> isNumber ? typeOfQuotedNumber(parser.getString()) : typeOfText(parser.getString());
+            default -> ColumnType.JSON;
+        };
+    }
+
+    private static ColumnType typeOfText(String text) {
+        return TimeText.parse(text) == null ? ColumnType.TEXT
+                : TimeText.isDate(text) ? ColumnType.DATE : ColumnType.TIME;
+    }
+
+    private static ColumnType typeOfQuotedNumber(String text) {
+        if (text.equals("NaN") || text.equals("Infinity") || text.equals("-Infinity")) return ColumnType.REAL;
+        try {
+            Long.parseLong(text);
+            return ColumnType.INTEGER;
+        } catch (NumberFormatException e) {
+            return ColumnType.TEXT;
+        }
+    }
+
+    private static long micros(Instant time) {
+        return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
+    }
+
+    private static String copied(JsonParser parser) {
+        var text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+            json.copyCurrentStructureExact(parser);
+        }
+        return text.toString();
+    }
+}

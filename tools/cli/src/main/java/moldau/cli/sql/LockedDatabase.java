@@ -1,0 +1,123 @@
+package moldau.cli.sql;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.base.Printable;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import org.duckdb.DuckDBDriver;
+
+/// DuckDB in memory. It loads no extension, opens no connection, and reaches no file outside its own temporary
+/// directory, whatever the query says. Everything happens in one transaction, so `now()` is one and the same time.
+final class LockedDatabase implements AutoCloseable {
+    /// Each thread has a consumer, and their buffers share the command's small heap.
+    static final int THREADS = Math.min(Runtime.getRuntime().availableProcessors(), 8);
+
+    private final Path directory;
+    private final Thread cleaner = new Thread(this::deleteDirectory, "sql-cleaner");
+    private Connection connection;
+
+    LockedDatabase(int memoryMb) {
+        try {
+            directory = Files.createTempDirectory("moldau-sql-").toRealPath();
+        } catch (IOException e) {
+            throw failure("no temporary directory can be created: " + e.getMessage());
+        }
+        Runtime.getRuntime().addShutdownHook(cleaner);
+        try {
+            connection = new DuckDBDriver().connect("jdbc:duckdb:", settings(memoryMb));
+            for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",
+                    "enable_external_access = false", "TimeZone = 'UTC'", "lock_configuration = true")) {
+                execute("set " + each);
+            }
+            connection.setAutoCommit(false);
+        } catch (SQLException | LinkageError e) {
+            close();
+            throw failure("DuckDB cannot start: " + (e.getCause() == null ? e : e.getCause()).getMessage())
+                    .hint("its library is unpacked in", System.getProperty("java.io.tmpdir"));
+        }
+    }
+
+    private Properties settings(int memoryMb) {
+        var settings = new Properties();
+        for (String each : List.of("autoinstall_known_extensions", "autoload_known_extensions",
+                "allow_community_extensions", "allow_persistent_secrets")) {
+            settings.put(each, "false");
+        }
+        settings.put("memory_limit", memoryMb + "MB");
+        settings.put("threads", Integer.toString(THREADS));
+        settings.put("temp_directory", directory.resolve("spill").toString());
+        settings.put(DuckDBDriver.JDBC_STREAM_RESULTS, "true");
+        return settings;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /// The first cell of the result, as text; null for SQL's null.
+    String value(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement(); ResultSet result = statement.executeQuery(sql)) {
+            return result.next() ? result.getString(1) : null;
+        }
+    }
+
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    static String identifier(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    static Failure failure(String message) {
+        return Failure.of(Exit.FAILED, "M-2081 QUERY_FAILED", message);
+    }
+
+    /// DuckDB's message, without its excerpt of the statement into which the query was wrapped.
+    static Failure failure(SQLException e) {
+        return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
+                .filter(line -> !line.isBlank()).map(Printable::escape).collect(Collectors.joining("\n  ")));
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (connection != null) connection.close();
+        } catch (SQLException e) {
+            throw failure(e);
+        } finally {
+            deleteDirectory();
+            Runtime.getRuntime().removeShutdownHook(cleaner);
+        }
+    }
+
+    private void deleteDirectory() {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path each : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(each);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + directory, e);
+        }
+    }
+}

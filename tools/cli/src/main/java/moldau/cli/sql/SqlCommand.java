@@ -1,0 +1,70 @@
+package moldau.cli.sql;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+
+/// `moldau sql QUERY`. This class names nothing of DuckDB, so that its help works where DuckDB is not installed.
+public final class SqlCommand {
+    private static final int MEMORY_MB = 512;
+    private static final int MEMORY_MB_MIN = 32;
+
+    private SqlCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, RegistryOption.addTo(Session.grammar(
+                        "moldau sql QUERY [-o table|csv|json|parquet] [--file path]")
+                .choice("-o,--output", "table|csv|json|parquet",
+                        "the format of the result (default: by the extension of --file, else table)")
+                .value("--file", "path", "write the result to this file")
+                .value("--memory", "MB", "what DuckDB may use before it spills to temporary files (default: 512)")
+                .flag("--stats", "say how many records were read")), words);
+        if (given == null) return Exit.OK;
+        if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
+        Path file = given.has("--file") ? Path.of(given.get("--file", "")).toAbsolutePath() : null;
+        if (file != null && (Files.isDirectory(file) || !Files.isDirectory(file.getParent()))) {
+            throw given.grammar().misused("--file must name a file in a directory that exists");
+        }
+        String format = given.get("--output", formatOf(file));
+        if (format.equals("parquet") && file == null && terminal.outIsPerson()) {
+            throw given.grammar().misused("Parquet is not text: name a file with --file");
+        }
+        int memoryMb = given.integer("--memory", MEMORY_MB, MEMORY_MB_MIN);
+        requireDuckDb();
+        return Session.run(terminal, given, null, cluster -> {
+            var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster));
+            try (var database = new LockedDatabase(memoryMb)) {
+                var query = new TopicQuery(database, source, given.words().getFirst());
+                query.run();
+                new ResultWriter(database).write(format, file, terminal.out());
+                terminal.out().flush();
+                query.remarks(given.has("--stats")).forEach(each -> terminal.err().println("% " + each));
+            }
+            return Exit.OK;
+        });
+    }
+
+    private static String formatOf(Path file) {
+        String name = file == null ? "" : file.toString().toLowerCase(Locale.ROOT);
+        return switch (name.substring(name.lastIndexOf('.') + 1)) {
+            case "csv" -> "csv";
+            case "json", "jsonl", "ndjson" -> "json";
+            case "parquet" -> "parquet";
+            default -> "table";
+        };
+    }
+
+    private static void requireDuckDb() {
+        if (SqlCommand.class.getResource("/org/duckdb/DuckDBDriver.class") != null) return;
+        throw Failure.of(Exit.FAILED, "M-2080 NO_DUCKDB", "moldau sql needs DuckDB, which the small archive leaves out")
+                .hint("either install", "the archive for your platform, the Debian package or the image")
+                .hint("or put into lib/sql", "org.duckdb:duckdb_jdbc:2.0.0.1 from Maven Central");
+    }
+}

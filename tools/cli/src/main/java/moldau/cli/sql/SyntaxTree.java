@@ -1,0 +1,70 @@
+package moldau.cli.sql;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.base.Printable;
+import moldau.registry.json.PlainJson;
+
+/// A node of a query as DuckDB's parser describes it in JSON. A part that is missing is an empty node.
+record SyntaxTree(Map<?, ?> parts) {
+    /// @throws moldau.cli.terminal.Failure unless the text is one query that only reads
+    static SyntaxTree parse(LockedDatabase database, String sql) throws SQLException {
+        var all = new SyntaxTree((Map<?, ?>) PlainJson.read(
+                database.value("select json_serialize_sql(" + LockedDatabase.literal(sql) + ")")));
+        if (all.text("error_type").equals("parser")) {
+            throw LockedDatabase.failure(Printable.escape(all.text("error_message")))
+                    .hint("a name with - or . needs double quotes", "select * from \"web-clicks\"");
+        }
+        List<SyntaxTree> statements = all.list("statements");
+        if (statements.size() != 1) throw LockedDatabase.failure("give exactly one SELECT, DESCRIBE or SUMMARIZE");
+        return statements.getFirst();
+    }
+
+    String text(String name) {
+        return parts.get(name) instanceof String text ? text : "";
+    }
+
+    SyntaxTree child(String name) {
+        return new SyntaxTree(parts.get(name) instanceof Map<?, ?> map ? map : Map.of());
+    }
+
+    List<?> values(String name) {
+        return parts.get(name) instanceof List<?> list ? list : List.of();
+    }
+
+    List<SyntaxTree> list(String name) {
+        return values(name).stream().map(each -> new SyntaxTree((Map<?, ?>) each)).toList();
+    }
+
+    boolean is(String type) {
+        return text("type").equals(type);
+    }
+
+    /// This node and all nodes below it.
+    Stream<SyntaxTree> all() {
+        return nodes(parts);
+    }
+
+    private static Stream<SyntaxTree> nodes(Object part) {
+        if (part instanceof Collection<?> list) return list.stream().flatMap(SyntaxTree::nodes);
+        return part instanceof Map<?, ?> map
+                ? Stream.concat(Stream.of(new SyntaxTree(map)), nodes(map.values())) : Stream.empty();
+    }
+
+    /// Whether a column of this name is used anywhere below this node.
+    boolean mentions(String column) {
+        return all().flatMap(each -> each.values("column_names").stream())
+                .anyMatch(each -> column.equalsIgnoreCase((String) each));
+    }
+
+    /// The text of a query that selects this expression.
+    String asQuery(LockedDatabase database) throws SQLException {
+        var select = PlainJson.object("type", "SELECT_NODE", "cte_map", Map.of(), "select_list", List.of(parts),
+                "from_table", Map.of("type", "EMPTY"), "aggregate_handling", "STANDARD_HANDLING");
+        var json = PlainJson.object("error", false, "statements", List.of(Map.of("node", select)));
+        return database.value("select json_deserialize_sql(" + LockedDatabase.literal(PlainJson.write(json)) + ")");
+    }
+}

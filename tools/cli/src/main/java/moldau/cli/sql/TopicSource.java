@@ -1,0 +1,82 @@
+package moldau.cli.sql;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import moldau.cli.session.ClusterClients;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Shape;
+import moldau.client.TopicPartition;
+import moldau.registry.record.RecordDecoder;
+import moldau.registry.rest.RegistryClient;
+import moldau.wire.message.MetadataResponse;
+
+/// The cluster as a query sees it: topics, the offsets of their committed records, and readers for them.
+final class TopicSource {
+    private static final byte READ_COMMITTED = 1;
+
+    /// Offsets of one partition, without `to`.
+    record Slice(TopicPartition partition, long from, long to) {
+        long size() {
+            return to - from;
+        }
+    }
+
+    private final ClusterClients cluster;
+    private final Supplier<RegistryClient> registry;
+
+    TopicSource(ClusterClients cluster, Supplier<RegistryClient> registry) {
+        this.cluster = cluster;
+        this.registry = registry;
+        cluster.prefer("max.partition.fetch.bytes", Integer.toString(2 << 20));
+        cluster.prefer("fetch.max.bytes", Integer.toString(4 << 20));
+        // A reader that has come to the end of a partition moves to the next without waiting for more records.
+        cluster.prefer("fetch.max.wait.ms", "10");
+    }
+
+    List<String> topics() {
+        return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
+    }
+
+    /// Each partition from its first record to where its transactions are decided now.
+    List<Slice> whole(String topic) {
+        Admin admin = cluster.admin();
+        var latest = new TreeMap<TopicPartition, Long>();
+        for (TopicPartition each : admin.partitions(topic)) latest.put(each, Admin.LATEST);
+        Map<TopicPartition, Admin.Position> ends = admin.offsets(latest, READ_COMMITTED);
+        var slices = new ArrayList<Slice>();
+        admin.offsets(latest.keySet(), Admin.EARLIEST)
+                .forEach((each, start) -> slices.add(new Slice(each, start, ends.get(each).offset())));
+        return slices.stream().filter(each -> each.size() > 0).toList();
+    }
+
+    /// The parts of these slices that can have records within the bounds. Timestamps need not rise with offsets, so
+    /// only the earliest time, and not the latest, shortens a slice.
+    List<Slice> within(List<Slice> whole, ScanBounds bounds) {
+        List<Slice> wanted = whole.stream().filter(each -> bounds.partitions.contains(each.partition.partition()))
+                .toList();
+        Map<TopicPartition, Long> byTime = bounds.timesMs.least <= 0 || wanted.isEmpty() ? Map.of()
+                : cluster.admin().offsets(wanted.stream().map(Slice::partition).toList(), bounds.timesMs.least);
+        var slices = new ArrayList<Slice>();
+        for (Slice each : wanted) {
+            long first = byTime.getOrDefault(each.partition, each.from);
+            long from = Math.max(Math.max(each.from, first), bounds.offsets.least);
+            long last = Math.min(each.to - 1, bounds.offsets.most);
+            if (first >= 0 && from <= last) slices.add(new Slice(each.partition, from, last + 1));
+        }
+        return slices;
+    }
+
+    synchronized Consumer consumer(Shape<?> shape, int recordsMax) {
+        return cluster.consumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest",
+                "enable.auto.commit", "false", "max.poll.records", Integer.toString(recordsMax)), shape);
+    }
+
+    /// For one thread.
+    synchronized RecordDecoder decoder() {
+        return new RecordDecoder(registry.get());
+    }
+}

@@ -1,0 +1,80 @@
+package moldau.cli.sql;
+
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import moldau.cli.sql.TopicColumns.Column;
+import moldau.cli.sql.TopicColumns.Own;
+import moldau.cli.sql.TopicSource.Slice;
+import org.duckdb.DuckDBFunctions;
+
+/// One topic as a view in DuckDB, with the records that were committed when the query began.
+final class TopicTable {
+    private static final int SAMPLE_OFFSETS = 1_000;
+    private static final int SAMPLE_PARTITIONS = 8;
+
+    final String topic;
+    final TopicColumns columns = new TopicColumns();
+    private final TopicSource source;
+    private final ScanBounds bounds;
+    private final List<Slice> slices;
+
+    TopicTable(TopicSource source, String topic, ScanBounds bounds) {
+        this.source = source;
+        this.topic = topic;
+        this.bounds = bounds;
+        List<Slice> whole = source.whole(topic);
+        this.slices = source.within(whole, bounds);
+        sample(whole);
+    }
+
+    /// Learns the fields from the first records that the query reads, and from the topic's newest ones.
+    private void sample(List<Slice> whole) {
+        var sample = new ArrayDeque<Slice>();
+        slices.stream().limit(SAMPLE_PARTITIONS).forEach(each -> sample.add(
+                new Slice(each.partition(), each.from(), Math.min(each.to(), each.from() + SAMPLE_OFFSETS))));
+        whole.stream().limit(SAMPLE_PARTITIONS).filter(each -> !sample.contains(each)).forEach(each -> sample.add(
+                new Slice(each.partition(), Math.max(each.from(), each.to() - SAMPLE_OFFSETS), each.to())));
+        var fields = new FieldReader(columns, List.of(), Set.of());
+        try (var reader = new SliceReader(
+                source, new RowMaker(List.of(), fields, new ScanBounds.Range(), source.decoder()), sample)) {
+            while (!reader.next().isEmpty()) {
+                // The fields are noted while the rows are made.
+            }
+        }
+    }
+
+    /// Creates or replaces the view, with the columns as they are known now.
+    ///
+    /// @param function a name that no function has yet
+    TopicScan declare(LockedDatabase database, SyntaxTree query, String function) throws SQLException {
+        List<Column> all = columns.fix();
+        Set<String> fields =
+                all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
+        Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
+        var scan = new TopicScan(source, all, slices, wanted ->
+                new RowMaker(wanted, new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder()));
+        try (var builder = DuckDBFunctions.tableFunction()) {
+            builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());
+        }
+        var selected = new ArrayList<String>();
+        var taken = new HashSet<String>();
+        for (int i = 0; i < all.size(); i++) {
+            Column each = all.get(i);
+            // Names in SQL ignore letter case, and names in JSON do not.
+            String name = each.name().isEmpty() ? "_" : each.name().replace('\0', '_');
+            while (!taken.add(name.toLowerCase(Locale.ROOT))) name += "_";
+            boolean isOnRequest = each.own() == Own.HEADERS || each.own() == Own.VALUE && !fields.isEmpty();
+            if (isOnRequest && !query.mentions(name)) continue;
+            selected.add(each.type().converted("c" + i) + " as " + LockedDatabase.identifier(name));
+        }
+        database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "
+                + String.join(", ", selected) + " from " + function + "()");
+        return scan;
+    }
+}

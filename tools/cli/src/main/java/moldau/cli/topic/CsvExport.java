@@ -1,0 +1,63 @@
+package moldau.cli.topic;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Received;
+import moldau.registry.record.CsvColumns;
+import moldau.registry.record.RecordFields;
+
+/// `moldau consume -o csv`. The header comes first, but depends on the records, so the first records are held back
+/// until there are enough of them or no more are coming.
+final class CsvExport {
+    private static final int HELD_MAX = 10_000;
+    private static final int HELD_BYTES_MAX = 4 << 20;
+
+    private final Terminal terminal;
+    private final CsvColumns columns;
+    /// Null once the header is printed.
+    private List<RecordFields> held = new ArrayList<>();
+    private long heldBytes;
+    private boolean hasWarned;
+
+    /// @param names of the columns; empty to take them from the first records
+    CsvExport(Terminal terminal, List<String> names) {
+        this.terminal = terminal;
+        this.columns = names.isEmpty() ? new CsvColumns() : new CsvColumns(names);
+    }
+
+    /// @param record decoded
+    void print(Received record) {
+        var fields = new RecordFields(record);
+        if (held == null) {
+            printRow(fields);
+            return;
+        }
+        columns.widen(fields);
+        held.add(fields);
+        heldBytes += length(record.key()) + length(record.value());
+        if (held.size() == HELD_MAX || heldBytes > HELD_BYTES_MAX) flush();
+    }
+
+    private static int length(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    /// Prints the header and the records that were held back, if there are any.
+    void flush() {
+        if (held == null || held.isEmpty()) return;
+        terminal.out().println(columns.header());
+        held.forEach(this::printRow);
+        held = null;
+    }
+
+    private void printRow(RecordFields fields) {
+        terminal.out().println(columns.row(fields));
+        if (hasWarned || columns.holds(fields)) return;
+        hasWarned = true;
+        Received record = fields.record();
+        terminal.err().println("% the value at offset " + record.offset() + " of " + record.topic() + "-"
+                + record.partition() + " has parts that the first records did not have, and they are left out; name"
+                + " all columns with --columns, where _value is the whole value");
+    }
+}

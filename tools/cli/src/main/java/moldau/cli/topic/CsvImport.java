@@ -1,0 +1,121 @@
+package moldau.cli.topic;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import moldau.cli.csv.CsvFile;
+import moldau.cli.csv.CsvOptions;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Event;
+import moldau.client.Producer;
+
+/// `moldau produce --csv`. All rows of all files are converted once before any is sent, so that a file with an error
+/// writes nothing and can be sent again when it is fixed.
+final class CsvImport implements AutoCloseable {
+    /// @param name null for standard input
+    private record Source(String name, CsvFile file) {}
+
+    private final Terminal terminal;
+    private final CsvOptions options;
+    private final Encodings encodings;
+    private final UnaryOperator<Event> completion;
+    private final String topic;
+    private final List<Source> sources = new ArrayList<>();
+    private final List<Path> copies = new ArrayList<>();
+
+    /// @param completion adds what the command line says about every record
+    CsvImport(Terminal terminal, CsvOptions options, Encodings encodings, String topic,
+            UnaryOperator<Event> completion) {
+        this.terminal = terminal;
+        this.options = options;
+        this.encodings = encodings;
+        this.topic = topic;
+        this.completion = completion;
+    }
+
+    /// @param name of a file; null for standard input
+    /// @param recordBytesMax the producer's `max.request.size`
+    void check(String name, int recordBytesMax) {
+        try {
+            CsvFile file = CsvFile.open(rereadable(name), options,
+                    encodings.value() == null ? Map.of() : encodings.value().fields(),
+                    notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
+            if (file == null) return;
+            file.forEach(entry -> {
+                byte[] value = event(entry).value();
+                if (value == null || value.length <= recordBytesMax) return;
+                throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + entry.line()
+                        + ": the record has " + value.length + " bytes, and max.request.size is " + recordBytesMax);
+            });
+            sources.add(new Source(name, file));
+        } catch (IOException e) {
+            throw unreadable(name, e).hint("written", "nothing");
+        } catch (Failure bad) {
+            if (name != null) bad.hint("in", name);
+            throw bad.hint("written", "nothing");
+        }
+    }
+
+    /// A pipe can be read only once, so it is copied to a temporary file that only this user can read.
+    private Path rereadable(String name) throws IOException {
+        if (name != null && Files.isRegularFile(Path.of(name))) return Path.of(name);
+        Path copy = Files.createTempFile("moldau-", ".csv");
+        copy.toFile().deleteOnExit();
+        copies.add(copy);
+        try (OutputStream out = Files.newOutputStream(copy)) {
+            if (name == null) terminal.in().transferTo(out);
+            else Files.copy(Path.of(name), out);
+        }
+        return copy;
+    }
+
+    /// Sends what was checked.
+    ///
+    /// @return the number of records
+    long send(Producer producer) {
+        var deliveries = new Deliveries();
+        for (Source source : sources) {
+            try {
+                source.file.forEach(entry -> {
+                    deliveries.watch(producer.send(event(entry)), source.name, entry.line());
+                    deliveries.check();
+                });
+            } catch (IOException e) {
+                throw unreadable(source.name, e);
+            }
+        }
+        producer.flush();
+        deliveries.check();
+        return deliveries.count();
+    }
+
+    private Event event(CsvFile.Entry entry) {
+        var event = new Event(topic, Event.ANY, entry.timestampMs(), bytes(entry.key()), bytes(entry.value()),
+                List.of());
+        return encodings.apply(completion.apply(event), entry.line());
+    }
+
+    private static byte[] bytes(String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Failure unreadable(String name, IOException e) {
+        return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE",
+                (name == null ? "the input" : name) + " cannot be read: " + e.getMessage());
+    }
+
+    @Override
+    public void close() {
+        for (Path each : copies) {
+            if (!each.toFile().delete()) terminal.err().println("% the temporary file " + each + " was not deleted");
+        }
+    }
+}

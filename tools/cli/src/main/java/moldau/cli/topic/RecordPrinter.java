@@ -1,0 +1,100 @@
+package moldau.cli.topic;
+
+import java.io.PrintStream;
+import java.util.List;
+import moldau.cli.csv.CsvOptions;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Received;
+import moldau.wire.batch.Header;
+
+/// Prints the records that `moldau consume` reads: their values, by a format, as JSON or as CSV.
+final class RecordPrinter {
+    /// The values of `-o` that name a layout, and not an offset.
+    static final List<String> LAYOUTS = List.of("json", "csv");
+
+    private final PrintStream out;
+    private final Decoding decoding;
+    /// At most one of these three is set.
+    private final Format format;
+    private final boolean isJson;
+    private final CsvExport csv;
+    private final boolean isInGroup;
+    private final boolean isInShareGroup;
+
+    RecordPrinter(Terminal terminal, Arguments given, Decoding decoding) {
+        this.out = terminal.out();
+        this.decoding = decoding;
+        format = given.has("--format") ? Format.parse(given.get("--format", ""), given.grammar()) : null;
+        isJson = given.all("--output").contains("json");
+        csv = given.all("--output").contains("csv")
+                ? new CsvExport(terminal, CsvOptions.names(given, "--columns")) : null;
+        isInGroup = given.has("--group");
+        isInShareGroup = given.has("--share");
+    }
+
+    static void check(Arguments given) {
+        List<String> layouts = LAYOUTS.stream().filter(given.all("--output")::contains).toList();
+        if (layouts.size() > 1) throw given.grammar().misused("-o json and -o csv cannot be used together");
+        if (given.has("--format") && !layouts.isEmpty()) {
+            throw given.grammar().misused("-f and -o " + layouts.getFirst() + " cannot be used together");
+        }
+        if (given.has("--columns") && !layouts.contains("csv")) {
+            throw given.grammar().misused("--columns has no effect without -o csv");
+        }
+    }
+
+    /// @return false if the record is not wanted
+    boolean print(Received record) {
+        Decoding.Printed printed = decoding.apply(record);
+        if (printed == null) return false;
+        if (csv != null) {
+            csv.print(printed.record());
+            // A share group accepts each record as soon as this returns.
+            if (isInShareGroup) csv.flush();
+        } else if (format != null) {
+            format.print(out, printed.record());
+        } else if (isJson) {
+            out.println(json(printed));
+        } else {
+            byte[] value = printed.record().value();
+            if (value != null) out.write(value, 0, value.length);
+            out.println();
+        }
+        return true;
+    }
+
+    /// Called after the records of one poll. A group commits them with the next poll, so none may be held back.
+    void flush() {
+        if (csv != null && isInGroup) csv.flush();
+        out.flush();
+    }
+
+    /// Called when no more records are coming for now.
+    void pause() {
+        if (csv != null) csv.flush();
+        out.flush();
+        decoding.explain();
+    }
+
+    private static Json json(Decoding.Printed printed) {
+        Received record = printed.record();
+        Json json = new Json().begin().put("topic", record.topic()).put("partition", record.partition())
+                .put("offset", record.offset()).put("timestamp", record.timestampMs());
+        if (printed.isKeyJson()) json.putJson("key", Format.text(record.key()));
+        else JsonEvents.put(json, "key", record.key());
+        if (printed.isValueJson()) json.putJson("value", Format.text(record.value()));
+        else JsonEvents.put(json, "value", record.value());
+        if (!record.headers().isEmpty()) {
+            json.beginList("headers");
+            for (Header each : record.headers()) {
+                json.begin().put("key", each.key());
+                JsonEvents.put(json, "value", Format.copy(each.value()));
+                json.end();
+            }
+            json.endList();
+        }
+        return json.end();
+    }
+}

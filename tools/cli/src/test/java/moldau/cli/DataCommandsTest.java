@@ -1,0 +1,239 @@
+package moldau.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.cli.terminal.Exit;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import moldau.server.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Files into topics and out of them, and SQL on topics, against a node in this process.
+@Timeout(180)
+class DataCommandsTest {
+    private static final String ORDERS = """
+            id,country,total,at
+            1,DE,120.5,2026-03-01T12:00:00Z
+            2,FR,30,2026-03-02T12:00:00Z
+            3,DE,-7,2026-03-03T12:00:00Z
+            """;
+
+    @TempDir
+    static Path directory;
+
+    private static Server server;
+
+    @BeforeAll
+    static void start() {
+        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", "",
+                "moldau.durability", "replicated", "transaction.state.log.num.partitions", "1",
+                "log.retention.ms", "-1"));
+        fill("orders", ORDERS, "--csv", "--key-column", "ID", "--time-column", "at");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static Said say(String input, String... words) {
+        var all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("-b", server.bootstrapServers()));
+        return Said.of(input, all);
+    }
+
+    private static String ok(String input, String... words) {
+        Said said = say(input, words);
+        assertEquals(Exit.OK, said.exit(), said.toString());
+        return said.out();
+    }
+
+    private static void fill(String topic, String input, String... options) {
+        ok("", "topic", "create", topic, "-p", "1");
+        var words = new ArrayList<>(List.of("produce", topic));
+        words.addAll(List.of(options));
+        ok(input, words.toArray(String[]::new));
+    }
+
+    private static String read(String topic, String... options) {
+        var words = new ArrayList<>(List.of("consume", topic, "--from-beginning", "--exit"));
+        words.addAll(List.of(options));
+        return ok("", words.toArray(String[]::new));
+    }
+
+    private static String sql(String query) {
+        return ok("", "sql", query, "-o", "csv");
+    }
+
+    private static void register(String subject, String file, String schema) throws IOException {
+        ok("", "schema", "add", subject, Files.writeString(directory.resolve(file), schema).toString());
+    }
+
+    @Test
+    void rowsBecomeRecordsWithKeysAndTimes() {
+        assertEquals("1 2026-03-01T12:00:00Z {\"id\":1,\"country\":\"DE\",\"total\":120.5,"
+                + "\"at\":\"2026-03-01T12:00:00Z\"}\n", read("orders", "-n", "1", "-f", "%k %d{iso} %v\\n"));
+        assertEquals("_key,total\n\"1\",120.5\n\"3\",-7\n",
+                read("orders", "-o", "csv", "--columns", "_key,total", "--where", "country = 'DE'"));
+    }
+
+    @Test
+    void anExportHasNoFormulasAndIsReadBackAsItWas() {
+        String values = """
+                {"note":"=1+1","zip":"10115","n":-1.50,"tags":["a,b"],"-x":true}
+                {"note":"'@you\\nand \\"me\\"","zip":"","n":2}
+                +plain text
+                """;
+        fill("notes", values, "-k", "@key");
+
+        String export = read("notes", "-o", "csv");
+        fill("notes-again", export, "--csv");
+
+        assertTrue(export.startsWith("_timestamp,_partition,_offset,_key,note,zip,n,tags,'-x,_value\n"), export);
+        assertTrue(export.contains(",0,0,'@key,'=1+1,\"10115\",-1.50,\"[\"\"a,b\"\"]\",true,\n"), export);
+        assertEquals(read("notes", "-f", "%d %k %v\\n"), read("notes-again", "-f", "%d %k %v\\n"));
+    }
+
+    @Test
+    void aSchemaDecidesTheTypesAndARowThatBreaksItWritesNothing() throws IOException {
+        register("parcels-value", "parcel.avsc", """
+                {"type":"record","name":"Parcel","fields":[{"name":"zip_code","type":"string"},
+                 {"name":"grams","type":"int"},{"name":"fragile","type":"boolean","default":false}]}""");
+        fill("parcels", "Zip Code;Grams;Fragile\n10115;0250;\n20095;7;TRUE\n", "--csv", "--encode");
+
+        Said refused = say("zip_code,grams\n10115,1\n10115,2.5\n", "produce", "parcels", "--csv", "--encode");
+
+        assertTrue(refused.err().contains("line 3, the value: grams must be int"), refused.err());
+        assertEquals("""
+                {"zip_code":"10115","grams":250,"fragile":false}
+                {"zip_code":"20095","grams":7,"fragile":true}
+                """, read("parcels", "--decode"));
+        assertEquals("g\n257\n", sql("select sum(grams) g from parcels"));
+    }
+
+    @Test
+    void linesMayEndWithReturnsAndBlankLinesAtTheEndAreNoError() {
+        fill("lines", "one\rtwo\r");
+        ok("a:three\n\n", "produce", "lines", "-f", "%k:%v\\n");
+
+        assertEquals("one\ntwo\nthree\n", read("lines"));
+    }
+
+    @Test
+    void aRecordThatIsTooLargeIsNamedByItsLine() {
+        fill("large", "");
+
+        Said said = say("a\nb\n" + "c".repeat(2_000_000) + "\n", "produce", "large");
+
+        assertEquals(Exit.FAILED, said.exit());
+        assertTrue(said.err().contains("line 3"), said.err());
+    }
+
+    @Test
+    void aConditionThatNoRecordCanMeetIsExplained() {
+        Said said = say("", "consume", "orders", "--from-beginning", "--exit", "--where", "contry = 'DE'");
+
+        assertTrue(said.err().contains("has “contry” (the values have fields such as id, country"), said.err());
+    }
+
+    @Test
+    void sqlGroupsAndJoinsTopics() throws IOException {
+        fill("web.countries", "{\"code\":\"DE\",\"name\":\"=Germany\",\"capital\":{\"name\":\"Berlin\"}}\n");
+        Path parquet = directory.resolve("orders.parquet");
+
+        assertEquals("country  n  sum\nDE       2  113.5\nFR       1  30.0\n",
+                ok("", "sql", "select country, count(*) n, sum(total) sum from Orders group by 1 order by 1;"));
+        assertEquals("name,city,day\n'=Germany,Berlin,2026-03-03\n", sql("""
+                with late as (select * from orders where "at" > '2026-03-02')
+                select name, capital->>'name' city, "at"::date as day from late join "web.countries" on code = country
+                """));
+        assertEquals("{\"_key\":\"2\",\"total\":30.0}\n",
+                ok("", "sql", "select _key, total from orders where id = 2", "-o", "json"));
+        ok("", "sql", "from orders", "--file", parquet.toString());
+        assertTrue(Files.readString(parquet, StandardCharsets.ISO_8859_1).matches("(?s)PAR1.*country.*PAR1"));
+    }
+
+    @Test
+    void sqlReadsOnlyWhatItsBoundsAllow() {
+        Map.of("_offset between 1 and 0 + 1", "1 1", "_timestamp >= timestamptz '2026-03-02' + interval 12 hour", "2 2",
+                "o._partition in (1, 2)", "0 0", "_offset = 0 or _offset = 2", "2 3", "_offset < id - 1", "0 3",
+                "_timestamp < '2026-03-02' and _offset <= 1", "1 2", "_timestamp > now() + interval 1 day", "0 0")
+                .forEach((condition, expected) -> {
+                    Said said = say("", "sql", "select count(*) from orders o where " + condition, "--stats");
+                    assertEquals(expected, said.out().lines().toList().getLast() + " "
+                            + said.err().replace("% orders: records read: ", "").strip(), condition);
+                });
+    }
+
+    @Test
+    void sqlSeesOnlyCommittedRecords() {
+        fill("bids", "");
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", server.bootstrapServers(),
+                "transactional.id", "bidder"), new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            for (String each : List.of("aborted", "committed", "open")) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("bids", each));
+                producer.flush();
+                if (each.equals("aborted")) producer.abortTransaction();
+                if (each.equals("committed")) producer.commitTransaction();
+            }
+
+            assertEquals("_value\ncommitted\n", sql("select _value from bids"));
+        }
+    }
+
+    @Test
+    void aValueThatTheSampleDidNotShowIsNeitherRoundedNorDropped() {
+        fill("mixed", IntStream.range(0, 3_000)
+                .mapToObj(i -> i == 1_500 ? "{\"n\":0.5,\"rare\":true}" : i == 1_501 ? "{\"n\":" : "{\"n\":1}")
+                .collect(Collectors.joining("\n")));
+
+        Said sum = say("", "sql", "select sum(n) n from mixed", "-o", "csv");
+
+        assertEquals("n\n2998.5\n", sum.out());
+        assertTrue(sum.err().contains("cannot be decoded to one: 1;"), sum.err());
+        assertEquals("_key,n,rare\n,0.5,true\n",
+                sql("select * exclude (_timestamp, _partition, _offset) from mixed where n < 1"));
+    }
+
+    @Test
+    void protobufsLongNumbersAreNumbers() throws IOException {
+        register("meters-value", "meter.proto", "syntax = \"proto3\"; message Meter { string id = 1; int64 wh = 2; }");
+        fill("meters", "id,wh\n7,9007199254740993\n8,2\n", "--csv", "--encode");
+
+        assertEquals("id,wh\n\"7\",9007199254740995\n", sql("select min(id) id, sum(wh) wh from meters"));
+    }
+
+    @Test
+    void sqlReachesNoFileAndChangesNothing() throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret.csv"), "word\nswordfish\n");
+        Path copy = directory.resolve("copy.csv");
+
+        for (String each : List.of("from read_csv('" + secret + "')", "from '" + secret + "'", "install httpfs",
+                "copy orders to '" + copy + "'", "set enable_external_access = true", "select 1; select 2",
+                "from query('from read_text(''" + secret + "'')')", "select nothing from orders", "from ordres")) {
+            Said said = say("", "sql", each);
+            assertTrue(said.exit() != Exit.OK && said.err().matches("(?s)error M-(2081|1003).*"), each + "\n" + said);
+            assertFalse(said.toString().contains("swordfish"), each);
+        }
+        assertFalse(Files.exists(copy));
+    }
+}

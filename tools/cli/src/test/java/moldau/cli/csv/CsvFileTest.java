@@ -1,0 +1,131 @@
+package moldau.cli.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Failure;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CsvFileTest {
+    private static final String CLEAN = """
+            name,zip,total,paid
+            "Müller, A.",10115,1234.5,true
+            "say ""hi""
+            twice",01067,-2.25,false
+            Zoë,20095,,true
+            """;
+    private static final String GERMAN = """
+            name;zip;total;paid
+            Müller, A.;10115;1.234,5;TRUE
+            "say ""hi""
+            twice";01067;-2,25;FALSE
+            Zoë;20095;#N/A;TRUE
+            """;
+    private static final List<String> RECORDS = List.of(
+            "{\"name\":\"Müller, A.\",\"zip\":\"10115\",\"total\":1234.5,\"paid\":true}",
+            "{\"name\":\"say \\\"hi\\\"\\ntwice\",\"zip\":\"01067\",\"total\":-2.25,\"paid\":false}",
+            "{\"name\":\"Zoë\",\"zip\":\"20095\",\"total\":null,\"paid\":true}");
+
+    @TempDir
+    Path directory;
+
+    private final List<String> notices = new ArrayList<>();
+
+    private List<String> read(byte[] bytes, String... options) throws IOException {
+        var words = new ArrayList<>(List.of(options));
+        words.add("--csv");
+        CsvFile file = CsvFile.open(Files.write(directory.resolve("file.csv"), bytes),
+                CsvOptions.of(CsvOptions.addTo(new Grammar("test")).read(words)), Map.of(), notices::add);
+        var values = new ArrayList<String>();
+        if (file != null) file.forEach(entry -> values.add(entry.value()));
+        return values;
+    }
+
+    private List<String> read(String text, String... options) throws IOException {
+        return read(text.getBytes(UTF_8), options);
+    }
+
+    private void assertRefused(String cause, byte[] bytes) {
+        String message = assertThrows(Failure.class, () -> read(bytes)).text();
+        assertTrue(message.contains(cause), message);
+    }
+
+    private void assertRefused(String cause, String text) {
+        assertRefused(cause, text.getBytes(UTF_8));
+    }
+
+    @Test
+    void filesAsPeopleSaveThemGiveTheSameRecords() throws IOException {
+        for (String each : List.of(CLEAN, GERMAN, GERMAN.replace(';', '\t'), "sep=;\n" + GERMAN,
+                CLEAN.replace("\n", "\r\n"), CLEAN.replace('\n', '\r'), CLEAN.strip(), "\n" + CLEAN + "\n,,,\n\n",
+                "Orders of March\n\n" + CLEAN, "Orders;;;\nExported:;today;;\n;;;\n" + GERMAN, "# a, b\n" + CLEAN,
+                CLEAN.replace(",1", " , 1"), CLEAN.replace("true\n", "true,\n"), CLEAN + "name,zip,total,paid\n",
+                CLEAN.replace("1234.5", "\"1,234.5\""), CLEAN.replace("-2.25", "(2.25)"),
+                GERMAN.replace("-2,25", "2,25-"), CLEAN.replace("1234.5", "１２３４．５"))) {
+            assertEquals(RECORDS, read(each), each);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void aByteOrderMarkNamesTheEncoding(String charset) throws IOException {
+        assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset)));
+        assertEquals(List.of(), notices);
+    }
+
+    @Test
+    void aWesternEncodingIsGuessedWithANoticeAndOthersMustBeNamed() throws IOException {
+        byte[] russian = "city\nМосква\n".getBytes(Charset.forName("windows-1251"));
+
+        assertEquals(RECORDS, read(CLEAN.getBytes("windows-1252")));
+        assertTrue(notices.getFirst().contains("windows-1252"), notices.toString());
+        assertRefused("line 2: the text is not valid UTF-8", russian);
+        assertEquals(List.of("{\"city\":\"Москва\"}"), read(russian, "--charset", "windows-1251"));
+    }
+
+    @Test
+    void whatCannotBeKnownIsRefusedWithItsLine() {
+        assertRefused("line 2: '1.234' in column 'n' may have a decimal separator", "a;n\nx;1.234\n");
+        assertRefused("line 3: column 'n' has '2,5' with a decimal comma", "a;n\nx;1.5\ny;2,5\n");
+        assertRefused("line 3: the row has 3 cells", "a,b\nx,y\nx,y,z\nx,y\n");
+        assertRefused("line 3: the row has 1 cell", "a,b\nx,y\nx\n");
+        assertRefused("line 2: a quote", "a,b\nx,\"y\nx,y\n");
+        assertRefused("line 1: this row does not look like the column names", "x,1\ny,2\n");
+        assertRefused("two columns are called 'a'", "a,a\nx,y\n");
+        assertRefused("line 4: the last row begins with 'Total'", "a,n\nx,1\ny,2\nTotal,3\n");
+        assertRefused("line 2: the row has text where", "a,n\n,kg\nx,1\ny,2\n");
+        assertRefused("save the sheet as CSV", new byte[] {'P', 'K', 3, 4});
+    }
+
+    @Test
+    void optionsSettleWhatIsOpen() throws IOException {
+        assertEquals(List.of("{\"a\":\"x\",\"n\":1234}"), read("a;n\nx;1.234\n", "--decimal", "comma"));
+        assertEquals(List.of("{\"a\":\"x\",\"n\":\"1\"}"), read("x,1\n", "--columns", "a,n", "--text-columns", "n"));
+        assertEquals(List.of("{\"a\":\"x\",\"2026\":1}"), read("b,c\na,2026\nx,1\n", "--header-line", "2"));
+    }
+
+    @Test
+    void aColumnThatOneCellTurnsIntoTextIsReported() throws IOException {
+        assertEquals(List.of("{\"n\":\"1\"}", "{\"n\":\"2\"}", "{\"n\":\"three\"}"), read("n\n1\n2\nthree\n"));
+        assertEquals(List.of("column 'n' is read as text, because line 4 has 'three'"), notices);
+    }
+
+    @Test
+    void aFileWithoutRowsHasNoRecords() throws IOException {
+        assertEquals(List.of(), read(""));
+        assertEquals(List.of(), read("a,b\n"));
+    }
+}
