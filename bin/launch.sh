@@ -169,8 +169,9 @@ launch() {
   args=($JAVA_FLAGS)
   # A query may read millions of records, so the optimizing compiler pays there as it does in a node.
   if [ "${1:-}" = sql ]; then more_jars=":$LIB/sql/*"
-  elif [ "${MOLDAU_ROLE:-}" != server ]; then args+=(-XX:TieredStopAtLevel=1); fi
-  jvm_options
+  elif [ "${MOLDAU_ROLE:-}" != server ] && [ "${1:-}" != analytics ]; then args+=(-XX:TieredStopAtLevel=1); fi
+  # Web analytics keeps its state stores on the heap.
+  if [ "${1:-}" = analytics ]; then jvm_options 2g; else jvm_options; fi
   find_cache
   find_letters
   # The JVM refuses the cache beside the options of class data sharing.

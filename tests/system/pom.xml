@@ -20,6 +20,8 @@
   </properties>
 
   <dependencies>
+    <!-- Apache Kafka's tools bring an older version, with which our Jetty cannot read a query. -->
+    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>${jetty.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moldau-demo</artifactId>
   <name>moldau-demo</name>
-  <description>A site whose visitors are counted live: a Streams program, its visitors and its page.</description>
+  <description>Web analytics as a Streams program, with its dashboard and a demo.</description>
 
   <properties>
     <!-- It is no library. -->
@@ -24,6 +24,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
+    <dependency><groupId>com.maxmind.db</groupId><artifactId>maxmind-db</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><scope>test</scope></dependency>

@@ -74,7 +74,7 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> packagesMakeNoCircles() {
-        return Stream.of("broker", "cli", "client", "console", "registry", "server", "streams").map(module ->
+        return Stream.of("broker", "cli", "client", "console", "demo", "registry", "server", "streams").map(module ->
                 DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
                         .should().beFreeOfCycles().check(MOLDAU)));
     }

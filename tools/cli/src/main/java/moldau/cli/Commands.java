@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
+import moldau.cli.analytics.AnalyticsCommand;
 import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
 import moldau.cli.cluster.ClusterCommand;
@@ -70,6 +71,7 @@ final class Commands {
             "history",
             "doctor",
             "user add ls rm",
+            "analytics",
             "demo analytics",
             "race",
             "migrate imports",
@@ -125,6 +127,7 @@ final class Commands {
             case "quota" -> QuotaCommand.run(terminal, rest);
             case "quorum" -> QuorumCommand.run(terminal, rest);
             case "cluster" -> ClusterCommand.run(terminal, rest);
+            case "analytics" -> AnalyticsCommand.run(terminal, rest);
             case "demo" -> DemoCommand.run(terminal, rest);
             case "race" -> RaceCommand.run(terminal, rest);
             case "migrate" -> MigrateCommand.run(terminal, rest);

@@ -35,6 +35,7 @@ class HelpTest {
     private static final Pattern NOT_RUN = Pattern.compile(String.join("|",
             "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker drain|history)",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
+            "moldau analytics",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",
             "kafka-(metadata-quorum .*-controller|transactions (describe|abort|forceTerminateTransaction))"));
 

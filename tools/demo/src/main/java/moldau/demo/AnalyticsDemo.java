@@ -1,73 +1,105 @@
 package moldau.demo;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import moldau.client.Admin;
-import moldau.client.Event;
-import moldau.client.Producer;
-import moldau.client.Refused;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
 import moldau.console.http.Routes;
-import moldau.streams.KafkaStreams;
-import moldau.streams.StreamsConfig;
-import moldau.wire.Errors;
+import moldau.demo.collect.Anonymizer;
+import moldau.demo.collect.Beacons;
+import moldau.demo.collect.CountryFile;
+import moldau.demo.collect.DailySalts;
+import moldau.demo.collect.EventSender;
+import moldau.demo.collect.RequestLimit;
+import moldau.demo.collect.TrackedSites;
+import moldau.demo.collect.TrustedProxies;
+import moldau.demo.count.SiteAnalytics;
+import moldau.demo.report.Funnel;
+import moldau.demo.service.AnalyticsTopics;
+import moldau.demo.service.Counting;
+import moldau.demo.service.Dashboard;
 
-/// The site, its visitors and the page that shows them, on a cluster that runs.
+/// The program of `moldau analytics` with generated visitors. It listens on loopback, needs no password, and has the
+/// web console beside its dashboard.
 public final class AnalyticsDemo implements AutoCloseable {
+    static final AnalyticsTopics TOPICS = new AnalyticsTopics("site-analytics", "pageviews");
+    static final String SHOP = "outdoor.example";
+    static final String JOURNAL = "hiking-journal.example";
+
     /// How many times a second visitors take a turn.
     private static final int TURNS = 20;
-    private static final int PARTITIONS = 4;
+    private static final Duration RETENTION = Duration.ofDays(760);
+    /// The shop is far busier than a real one, so it keeps only so many page views, and at most two hours of them.
+    private static final int SHOP_VIEWS_MAX = 760_000;
+    private static final int EVENTS_PER_MINUTE_MAX = 3_000_000;
 
     /// @param connection settings by which the cluster is reached, `bootstrap.servers` among them
     /// @param rate page views a second; 0 for none but those of real pages
     /// @param stateDir where the program keeps what it knows of its stores
     public record Options(Map<String, String> connection, int rate, Path stateDir, String release, Nodes nodes) {}
 
+    private final ZoneId zone = ZoneId.systemDefault();
     private final Cluster cluster;
-    private final Producer producer;
-    private final KafkaStreams streams;
+    private final EventSender sender;
+    private final Counting counting;
     private final Console console;
-    private final Sent sent = new Sent();
-    private final Thread visitors;
+    private final Runnable stopExpiry;
     private volatile boolean isOver;
 
     private AnalyticsDemo(Options options) throws IOException {
-        sent.add(already(options.connection));
+        boolean isNew;
+        long sentBefore;
+        try (Admin admin = Admin.open(options.connection)) {
+            EarlierDemo.takeOver(admin);
+            isNew = TOPICS.create(admin, null);
+            sentBefore = isNew ? 0 : admin.offsets(admin.partitions(TOPICS.events()), Admin.LATEST).values().stream()
+                    .mapToLong(Long::longValue).sum();
+        }
+        Duration shopRetention = options.rate == 0 ? RETENTION
+                : Duration.ofSeconds(Math.min(SHOP_VIEWS_MAX / options.rate, TimeUnit.HOURS.toSeconds(2)));
+        var program = new SiteAnalytics(TOPICS.events(), TOPICS.deadLetters(), SHOP, zone,
+                site -> site.equals(SHOP) ? shopRetention : RETENTION);
+        var anonymizer = new Anonymizer(new DailySalts(options.stateDir.resolve("salts")), CountryFile.NONE, zone);
         cluster = new Cluster(options::connection, null);
-        var sending = new HashMap<>(Map.of("linger.ms", "20", "client.id", "visitors"));
-        sending.putAll(options.connection);
-        producer = Producer.open(sending);
-        var settings = new Properties();
-        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "site-analytics");
-        settings.put(StreamsConfig.STATE_DIR_CONFIG, options.stateDir.toString());
-        settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "500");
-        // Views go through a topic on their way to the count: who looks on waits for this.
-        settings.put(StreamsConfig.producerPrefix("linger.ms"), "10");
-        settings.put(StreamsConfig.DEFAULT_DSL_STORE_CONFIG, StreamsConfig.IN_MEMORY);
-        settings.putAll(options.connection);
-        streams = new KafkaStreams(SiteAnalytics.topology(), settings);
+        sender = new EventSender(options.connection, TOPICS.events());
+        counting = new Counting(program, TOPICS, options.connection, options.stateDir);
+
         Routes routes = Apis.of(cluster, options.release, List.of("analytics"), new Pulse(null, 0), NodeMemory.NONE);
-        new Beacons(producer, sent).answerOn(routes);
-        new Dashboard(streams, sent, options.nodes).answerOn(routes);
+        answerOn(routes, anonymizer, options.rate > 0);
+        new DemoRoutes(counting.stores(), new Sent(() -> sentBefore + sender.sent()), options.nodes,
+                shopRetention.toMillis()).answerOn(routes);
         console = Console.start("127.0.0.1", Console.PORT + 10, true, routes);
-        streams.start();
-        visitors = Thread.ofPlatform().name("visitors").unstarted(() -> browse(options.rate));
-        if (options.rate > 0) visitors.start();
+        stopExpiry = anonymizer.salts().expireHourly();
+        counting.start();
+        if (options.rate > 0) Thread.ofPlatform().name("visitors").start(() -> browse(options.rate, isNew));
     }
 
     public static AnalyticsDemo start(Options options) throws IOException {
         return new AnalyticsDemo(options);
+    }
+
+    private void answerOn(Routes routes, Anonymizer anonymizer, boolean hasJournal) {
+        var policy = new Beacons.Policy(new TrackedSites(List.of(SHOP), true), new TrustedProxies(List.of()), "",
+                new RequestLimit(EVENTS_PER_MINUTE_MAX, EVENTS_PER_MINUTE_MAX));
+        var beacons = new Beacons(policy, anonymizer, sender);
+        beacons.answerOn(routes);
+        routes.open("POST", "/ingest/{topic}", new Ingest(anonymizer, sender));
+        var shop = new Dashboard.SiteView(SHOP, new Funnel(Visitors.STEPS), "5m");
+        var journal = new Dashboard.SiteView(JOURNAL, new Funnel(JournalReaders.FUNNEL), "30d");
+        var content = new Dashboard.Content(hasJournal ? List.of(shop, journal) : List.of(shop), zone,
+                TOPICS.deadLetters(), true);
+        new Dashboard(content, counting, () -> new Dashboard.Intake(beacons.refused(), sender.lost(), List.of()))
+                .answerOn(routes::get);
     }
 
     /// Of the page that shows it.
@@ -75,25 +107,10 @@ public final class AnalyticsDemo implements AutoCloseable {
         return console.address() + "/analytics";
     }
 
-    /// Makes the topic, or finds how many views it was sent before.
-    private static int already(Map<String, String> connection) {
-        try (Admin admin = Admin.open(connection)) {
-            try {
-                admin.createTopic(new Admin.NewTopic(
-                        SiteAnalytics.VIEWS, PARTITIONS, (short) -1, Map.of()), false);
-                return 0;
-            } catch (Refused e) {
-                if (e.code() != Errors.TOPIC_ALREADY_EXISTS) throw e;
-            }
-            long count = 0;
-            var partitions = admin.partitions(SiteAnalytics.VIEWS);
-            for (long end : admin.offsets(partitions, Admin.LATEST).values()) count += end;
-            return (int) Math.min(Integer.MAX_VALUE, count);
-        }
-    }
-
-    private void browse(int rate) {
+    private void browse(int rate, boolean withHistory) {
         var crowd = new Visitors(System.nanoTime());
+        var readers = new JournalReaders(System.nanoTime(), zone,
+                System.currentTimeMillis() - (withHistory ? JournalReaders.HISTORY.toMillis() : 0));
         long turn = TimeUnit.SECONDS.toNanos(1) / TURNS;
         long next = System.nanoTime();
         double owed = 0;
@@ -101,7 +118,8 @@ public final class AnalyticsDemo implements AutoCloseable {
             owed += rate / (double) TURNS;
             int count = (int) owed;
             owed -= count;
-            crowd.browse(count, this::send);
+            crowd.browse(count, sender::send);
+            readers.readUntil(System.currentTimeMillis(), sender::send);
             next += turn;
             // Who fell far behind does not try to catch up.
             if (next < System.nanoTime() - TimeUnit.SECONDS.toNanos(1)) next = System.nanoTime();
@@ -109,12 +127,6 @@ public final class AnalyticsDemo implements AutoCloseable {
                 LockSupport.parkNanos(left);
             }
         }
-    }
-
-    private void send(String visitor, PageView view) {
-        sent.add(1);
-        producer.send(Event.of(
-                SiteAnalytics.VIEWS, visitor.getBytes(StandardCharsets.UTF_8), view.json()));
     }
 
     /// Sends no more visitors; the page stays.
@@ -125,9 +137,10 @@ public final class AnalyticsDemo implements AutoCloseable {
     @Override
     public void close() {
         endVisits();
-        producer.close();
-        streams.close();
+        stopExpiry.run();
         console.close();
+        sender.close();
+        counting.close();
         cluster.close();
     }
 }

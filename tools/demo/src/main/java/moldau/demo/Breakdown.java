@@ -13,7 +13,7 @@ import tools.jackson.core.JsonGenerator;
 /// it can be chosen.
 final class Breakdown {
     private static final int ROWS = 7;
-    private static final long STEP_MS = SiteAnalytics.STEP.toMillis();
+    static final long STEP_MS = 10_000;
     private static final int UNKNOWN = -1;
 
     private static final class Count {

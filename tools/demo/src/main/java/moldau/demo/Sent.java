@@ -2,7 +2,7 @@ package moldau.demo;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /// How many views were sent, and how many had been sent a while ago: what is older than that and not
 /// counted is lost. Kept by the sending end, which knows nothing of who counts.
@@ -12,21 +12,21 @@ final class Sent {
 
     private record Moment(long atMs, long count) {}
 
-    private final AtomicLong count = new AtomicLong();
+    private final LongSupplier count;
     private final Deque<Moment> moments = new ArrayDeque<>();
     private long due;
 
-    void add(int views) {
-        count.addAndGet(views);
+    Sent(LongSupplier count) {
+        this.count = count;
     }
 
     long count() {
-        return count.get();
+        return count.getAsLong();
     }
 
     /// What must have arrived by now. Called about once a second.
     synchronized long due(long nowMs) {
-        moments.add(new Moment(nowMs, count.get()));
+        moments.add(new Moment(nowMs, count.getAsLong()));
         while (moments.getFirst().atMs <= nowMs - ON_THE_WAY_MS) due = moments.removeFirst().count;
         return due;
     }

@@ -1,6 +1,5 @@
-/// A web shop whose visitors are counted live.
+/// Web analytics on Streams. The package `count` has the program, and is the place to start reading.
 ///
-/// [SiteAnalytics] is the program, and the tutorial: read it first. [Visitors] are made up, [Beacons]
-/// takes what real pages send, [Dashboard] tells the page what the program's stores hold.
-/// [AnalyticsDemo] puts them together.
+/// This package has only what `moldau demo analytics` adds to it: [Visitors] are generated, and [DemoRoutes] lets the
+/// dashboard kill nodes. [AnalyticsDemo] puts them together.
 package moldau.demo;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.StringWriter;
 import java.util.List;
+import moldau.demo.count.PageView;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -12,7 +13,8 @@ import tools.jackson.core.json.JsonFactory;
 
 class BreakdownTest {
     private static ViewKind kind(String page, String country, String step) {
-        return ViewKind.of(ViewKind.of(new PageView(page, "", country, "Phone", step, 0, false)).text());
+        var profile = new PageView.Profile(country, "Phone", "", "");
+        return ViewKind.of(new PageView("", 0, page, step, 0, PageView.Origin.DIRECT, profile, false));
     }
 
     /// Of the 20 seconds from 40 on, in Germany.
@@ -20,7 +22,7 @@ class BreakdownTest {
         var breakdown = new Breakdown(40_000, 60_000, List.of("", "", "DE", ""), Long.MAX_VALUE);
         breakdown.add(firstMs, kind("/", "DE", ""), 10);
         breakdown.add(40_000, kind("/", "DE", ""), 12);
-        breakdown.add(50_000, kind("/a\nb", "DE", Visitors.PAID), 3);
+        breakdown.add(50_000, kind("/a b", "DE", Visitors.PAID), 3);
         breakdown.add(50_000, kind("/", "FR", ""), 100);
         breakdown.add(60_000, kind("/", "DE", ""), 1);
         breakdown.addVisitor(kind("/", "DE", ""));

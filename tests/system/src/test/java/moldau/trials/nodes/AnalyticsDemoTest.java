@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
 import moldau.demo.AnalyticsDemo;
 import moldau.demo.Nodes;
 import moldau.trials.node.NodeProcess;
+import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +55,9 @@ class AnalyticsDemoTest {
             var options = new AnalyticsDemo.Options(Map.of("bootstrap.servers", brokers), RATE, dir.resolve("state"),
                     "test", Nodes.NONE);
             try (var demo = AnalyticsDemo.start(options); var page = new Page(demo.address())) {
+                // The demo first writes the history of its second site, and the kills are to meet live traffic.
                 page.awaitCounted(3L * RATE);
+                page.awaitCounted(page.last.sent);
                 for (int times = 0; times < 2; times++) {
                     cluster("kill", "2");
                     page.awaitCounted(page.last.counted + 3L * RATE);
@@ -61,6 +72,38 @@ class AnalyticsDemoTest {
             }
         } finally {
             cluster("down");
+        }
+    }
+
+    @Test
+    void thePageViewsOfAnEarlierReleaseAreCountedAgainAndItsRoutesWork() throws Exception {
+        try (var node = new LoneNode(dir, Map.of()); var http = HttpClient.newHttpClient()) {
+            Map<String, String> connection = Map.of("bootstrap.servers", node.address());
+            try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
+                for (String topic : List.of("pageviews", "site-analytics-kinds-changelog")) {
+                    admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+                }
+                String view = "{\"page\":\"/old\",\"device\":\"Phone\",\"step\":\"Paid\",\"cents\":5}";
+                producer.send(Event.of("pageviews", "ann".getBytes(), view.getBytes())).join();
+                admin.groups().commit("site-analytics", Map.of(new TopicPartition("pageviews", 0), 1L));
+            }
+            var options = new AnalyticsDemo.Options(connection, 0, dir.resolve("state"), "test", Nodes.NONE);
+            try (var demo = AnalyticsDemo.start(options); var page = new Page(demo.address())) {
+                URI site = URI.create(demo.address());
+                assertEquals(200, http.send(HttpRequest.newBuilder(site.resolve("/i.gif?p=/pixel"))
+                        .header("User-Agent", "Mozilla/5.0").build(), BodyHandlers.discarding()).statusCode());
+                assertEquals("1 taken\n", http.send(HttpRequest.newBuilder(site.resolve("/ingest/pageviews"))
+                        .POST(BodyPublishers.ofString("{\"page\":\"/json\"}")).build(),
+                        BodyHandlers.ofString()).body());
+
+                page.awaitCounted(3);
+
+                String views = http.send(HttpRequest.newBuilder(site.resolve("/api/analytics/views?last=300000"))
+                        .build(), BodyHandlers.ofString()).body().replace("\"", "");
+                assertTrue(views.contains("page:[{name:/json,views:1},{name:/old,views:1},{name:/pixel,views:1}]")
+                        && views.contains("[Paid,1]"), views);
+                assertEquals(new News(3, 3), page.last);
+            }
         }
     }
 

@@ -2,41 +2,49 @@ package moldau.demo;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import moldau.console.http.Call;
 import moldau.console.http.Events;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
-import moldau.streams.KafkaStreams;
+import moldau.demo.count.PageView;
+import moldau.demo.count.StoreQueries;
+import moldau.demo.service.Dashboard;
 import moldau.streams.errors.InvalidStateStoreException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Tells the analytics page what the program's stores hold: the news once a second, and in between how many
-/// views there are, so that whoever clicks sees the count go up at once; and when it asks, a [Breakdown].
-final class Dashboard {
+/// The routes that only the demo has: a stream of events that compares what was sent with what was counted, a
+/// [Breakdown] of the last minutes, and the buttons that kill and start nodes.
+final class DemoRoutes {
     private static final JsonFactory JSON = new JsonFactory();
 
     private static final int COUNTS_A_SECOND = 8;
     private static final long STEP_MS = 1_000 / COUNTS_A_SECOND;
 
     private static final long SPAN_MAX_MS = 30 * 60_000;
+    private static final int SAMPLES = 5;
 
-    private final KafkaStreams streams;
+    private final StoreQueries stores;
     private final Sent sent;
     private final Nodes nodes;
+    private final long keptMs;
     private final long startedMs = System.currentTimeMillis();
     private String news = "";
     private long toldAtMs;
     private String count = "";
     private long countedAtMs;
 
-    Dashboard(KafkaStreams streams, Sent sent, Nodes nodes) {
-        this.streams = streams;
+    /// @param keptMs how long the page views of the shop are kept
+    DemoRoutes(StoreQueries stores, Sent sent, Nodes nodes, long keptMs) {
+        this.stores = stores;
         this.sent = sent;
         this.nodes = nodes;
+        this.keptMs = keptMs;
     }
 
     void answerOn(Routes routes) {
@@ -59,19 +67,25 @@ final class Dashboard {
 
     /// `?last=300000` or `?from=MS&to=MS`, and for a filter `&country=DE`.
     private void breakDown(Call call) throws IOException {
-        long windowMs = SiteAnalytics.STEP.toMillis();
+        long windowMs = Breakdown.STEP_MS;
         long nowMs = System.currentTimeMillis();
         long toMs = Math.min(nowMs, call.number("to", nowMs, 2 * SPAN_MAX_MS + windowMs, Long.MAX_VALUE));
         long fromMs = call.number("from", toMs - call.number("last", SPAN_MAX_MS, 1, SPAN_MAX_MS), 0, Long.MAX_VALUE);
         toMs -= toMs % windowMs;
         fromMs = Math.clamp(fromMs - fromMs % windowMs, toMs - SPAN_MAX_MS, toMs - windowMs);
-        long keptMs = nowMs - SiteAnalytics.KEPT.toMillis();
         var breakdown = new Breakdown(fromMs, toMs, ViewKind.FACETS.stream().map(each -> call.query(each, "")).toList(),
-                Math.max(startedMs, keptMs));
+                Math.max(startedMs, nowMs - keptMs));
+        long endMs = call.query("to", null) == null ? toMs + windowMs : toMs;
         try {
-            Tally.fill(breakdown, streams, call.query("to", null) == null ? toMs : toMs - windowMs);
+            stores.forEachVisitor(AnalyticsDemo.SHOP, breakdown.firstMs(), endMs, (_, views) -> {
+                for (PageView view : views) {
+                    if (view.atMs() < breakdown.firstMs() || view.atMs() >= endMs) continue;
+                    breakdown.add(view.atMs() - view.atMs() % windowMs, ViewKind.of(view), 1);
+                }
+            });
+            stores.forEachPresent(AnalyticsDemo.SHOP, nowMs, (_, last) -> breakdown.addVisitor(ViewKind.of(last)));
         } catch (InvalidStateStoreException e) {
-            throw new Refusal(409, "The application is restoring its state stores");
+            throw new Refusal(409, Dashboard.RESTORING);
         }
         call.json(breakdown::write);
     }
@@ -80,9 +94,12 @@ final class Dashboard {
         long now = System.currentTimeMillis();
         if (now - countedAtMs < STEP_MS / 2) return count;
         countedAtMs = now;
-        long counted = Tally.counted(streams);
-        count = counted < 0 ? "" : "{\"now\":" + System.currentTimeMillis() + ",\"sent\":" + sent.count()
-                + ",\"counted\":" + counted + "}";
+        try {
+            long counted = stores.totals().all();
+            count = "{\"now\":" + now + ",\"sent\":" + sent.count() + ",\"counted\":" + counted + "}";
+        } catch (InvalidStateStoreException e) {
+            count = "";
+        }
         return count;
     }
 
@@ -90,25 +107,30 @@ final class Dashboard {
     private synchronized String news() {
         long now = System.currentTimeMillis();
         if (now - toldAtMs < 500) return news;
-        Tally tally = Tally.of(streams);
         toldAtMs = now;
-        if (tally == null) return "";
-        news = json(tally, sent.due(now));
+        try {
+            var present = new ArrayList<Map.Entry<String, PageView>>();
+            stores.forEachPresent(AnalyticsDemo.SHOP, now, (visitor, last) -> present.add(Map.entry(visitor, last)));
+            news = json(now, stores.totals(), present);
+        } catch (InvalidStateStoreException e) {
+            news = "";
+        }
         return news;
     }
 
-    private String json(Tally tally, long due) {
+    private String json(long now, StoreQueries.Totals totals, List<Map.Entry<String, PageView>> present) {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             json.writeStartObject();
-            json.writeNumberProperty("at", tally.atMs());
-            json.writeNumberProperty("present", tally.present());
+            json.writeNumberProperty("at", now);
+            json.writeNumberProperty("present", present.size());
             json.writeNumberProperty("sent", sent.count());
-            json.writeNumberProperty("due", due);
-            json.writeNumberProperty("counted", tally.counted());
-            json.writeNumberProperty("people", tally.people());
+            json.writeNumberProperty("due", sent.due(now));
+            json.writeNumberProperty("counted", totals.all());
+            json.writeNumberProperty("people", totals.people());
             json.writeArrayPropertyStart("lately");
-            for (Map.Entry<String, PageView> each : tally.lately()) lately(json, each);
+            present.stream().filter(each -> each.getValue().atMs() >= now - 1_000).limit(SAMPLES)
+                    .forEach(each -> lately(json, each));
             json.writeEndArray();
             json.writeArrayPropertyStart("nodes");
             for (Nodes.Node each : nodes.all()) {
@@ -127,7 +149,7 @@ final class Dashboard {
         json.writeStartObject();
         json.writeStringProperty("who", event.getKey().substring(0, Math.min(4, event.getKey().length())));
         json.writeStringProperty("page", event.getValue().page());
-        json.writeStringProperty("country", event.getValue().country());
+        json.writeStringProperty("country", event.getValue().profile().country());
         json.writeNumberProperty("cents", event.getValue().cents());
         json.writeEndObject();
     }

@@ -1,0 +1,45 @@
+package moldau.demo.report;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.demo.count.StoreQueries;
+import tools.jackson.core.JsonGenerator;
+
+/// A question of the dashboard: a site, a period and the one before it, and a filter.
+///
+/// @param listed the dimensions for which rows are wanted
+/// @param limit the most rows of each list
+/// @param search a text that the name of a row must contain
+public record ReportRequest(String site, ReportPeriod period, Map<Dimension, String> filter, Set<Dimension> listed,
+        Funnel funnel, int limit, String search) {
+    /// Reads the stores, and returns what writes the answer. Reading comes first because it can fail.
+    public Consumer<JsonGenerator> answer(StoreQueries stores, long nowMs) {
+        long knownSinceMs = stores.knownSinceMs(site, nowMs);
+        ReportPeriod before = period.previous();
+        TrafficReport current = read(stores, period, funnel);
+        TrafficReport previous = read(stores, before, Funnel.NONE);
+        // A period in which counting had not begun would make every change look like growth.
+        boolean isComparable = knownSinceMs <= before.fromMs();
+        return json -> {
+            json.writeStartObject();
+            json.writeStringProperty("site", site);
+            json.writeNumberProperty("now", nowMs);
+            if (knownSinceMs != Long.MAX_VALUE) json.writeNumberProperty("knownSince", knownSinceMs);
+            current.writeCourse(json, knownSinceMs, nowMs);
+            json.writeObjectPropertyStart("previous");
+            json.writeBooleanProperty("comparable", isComparable);
+            previous.writeCourse(json, knownSinceMs, nowMs);
+            json.writeEndObject();
+            current.writeLists(json, limit, search, isComparable ? previous : null);
+            current.writeFunnel(json);
+            json.writeEndObject();
+        };
+    }
+
+    private TrafficReport read(StoreQueries stores, ReportPeriod of, Funnel along) {
+        var report = new TrafficReport(of, filter, listed, along);
+        stores.forEachVisitor(site, of.fromMs(), of.toMs(), (_, day) -> report.addVisitor(day));
+        return report;
+    }
+}
