@@ -81,7 +81,7 @@ class ConsoleDuringOutageTest {
             controller.close();
             console.await("/api/summary", "\"noController\":true", "A majority of the controllers 1 must");
             console.await("/api/cluster", "\"quorum\":{\"leader\":-1", "\"up\":false");
-            console.await("/api/moves", "no active controller");
+            console.await("/api/moves", "\"unavailable\":", "no active controller");
             for (String page : List.of("topics", "topics/orders", "groups", "transactions", "settings", "pulse")) {
                 String said = console.get("/api/" + page);
                 assertTrue(said.startsWith("200 "), page + ": " + said);

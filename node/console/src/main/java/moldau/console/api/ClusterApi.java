@@ -337,8 +337,10 @@ final class ClusterApi {
 
     private void settings(Call call) throws IOException {
         String broker = call.query("broker", views.anyBroker());
-        List<DescribeConfigsResponse.Config> configs = views.unlessOutage(() -> configs(broker));
-        if (configs == null) throw new Refusal(503, "broker " + broker + " does not respond");
+        if (views.outage().silent().keySet().stream().anyMatch(each -> each.toString().equals(broker))) {
+            throw new Refusal(503, "broker " + broker + " does not respond");
+        }
+        List<DescribeConfigsResponse.Config> configs = configs(broker);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("broker", broker);
@@ -350,7 +352,7 @@ final class ClusterApi {
     /// None where one may not know them.
     private List<DescribeConfigsResponse.Config> configs(String broker) {
         try {
-            return cluster.admin().configs(Admin.BROKER, broker, null);
+            return cluster.quickAdmin().configs(Admin.BROKER, broker, null);
         } catch (Refused e) {
             if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return List.of();
             throw e;

@@ -114,12 +114,12 @@ final class Views {
     /// For a part of a page that shows the reason in its place if it cannot be had.
     Map<String, Object> part(Supplier<Map<String, Object>> part) {
         return Objects.requireNonNullElse(unlessOutage(() -> Cluster.ifAllowed(part)),
-                Map.of("denied", Outage.NO_RESPONSE));
+                Map.of("unavailable", Outage.NO_RESPONSE));
     }
 
     /// As [#part], for a part that only the active controller knows.
     Map<String, Object> partOfController(Supplier<Map<String, Object>> part) {
-        return outage().hasNoController() ? Map.of("denied", Outage.NO_CONTROLLER) : part(part);
+        return outage().hasNoController() ? Map.of("unavailable", Outage.NO_CONTROLLER) : part(part);
     }
 
     /// Returns the partitions of a topic whose leaders are expected to respond.

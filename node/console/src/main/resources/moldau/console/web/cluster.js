@@ -83,8 +83,8 @@ let isAllShown = false;
 function missing(it) {
   const shown = isAllShown ? it.missing : it.missing.slice(0, MISSING_SHOWN);
   const rest = it.missing.length - shown.length;
-  const none =
-    it.quorum?.leader < 0 ? 'Unknown while there is no active controller.' : 'None. All replicas are in sync.';
+  const isStale = it.quorum?.leader < 0 || it.nodes.some((each) => !each.up && each.replicas > 0);
+  const none = isStale ? 'Unknown. The metadata does not reflect the outage yet.' : 'None. All replicas are in sync.';
   const more = () => {
     isAllShown = true;
     missing(it);

@@ -123,7 +123,11 @@ function figures(it) {
     !lately.length && [
       'Topics',
       fmt.int(it.topics),
-      it.missing ? `${fmt.int(it.missing)} under-replicated partitions` : 'all replicas are in sync',
+      it.missing
+        ? `${fmt.int(it.missing)} under-replicated partitions`
+        : it.outage.length || it.leaderless
+          ? 'some replicas may be out of sync'
+          : 'all replicas are in sync',
     ],
     [
       'Highest lag',
@@ -230,7 +234,13 @@ function drawFlow() {
 function look(it) {
   const found = [];
   if (it.down.length)
-    found.push(['bad', areDown(it), 'A node that is down responds to neither clients nor other nodes.', 'cluster', '']);
+    found.push([
+      'bad',
+      areDown(it),
+      'A node counts as down if it sends no heartbeats, or does not respond at its advertised address.',
+      'cluster',
+      '',
+    ]);
   if (it.noController)
     found.push([
       'bad',

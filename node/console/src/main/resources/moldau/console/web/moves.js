@@ -207,11 +207,11 @@ export function watchMoves(box) {
       h('span.soft', {}, text),
       h('button.btn.tiny', { 'data-key': act, onclick }, act),
     );
-  const look = watch('/api/moves', 2000, ({ denied, moves, inAll, misled }) =>
+  const look = watch('/api/moves', 2000, ({ denied, unavailable, moves, inAll, misled }) =>
     redraw(
       box,
-      denied
-        ? h('p.faint', {}, 'You are not authorized to see reassignments.')
+      denied || unavailable
+        ? h('p.faint', {}, unavailable ?? 'You are not authorized to see reassignments.')
         : inAll
           ? [
               h('div.few', {}, moves.map(row)),

@@ -82,11 +82,11 @@ export function watchTransactions(box) {
         'Abort…',
       ),
     );
-  const look = watch('/api/transactions', 5000, ({ denied, transactions, unasked, leaderless }) =>
+  const look = watch('/api/transactions', 5000, ({ denied, unavailable, transactions, unasked, leaderless }) =>
     redraw(
       box,
-      denied
-        ? h('p.faint', {}, 'Some transactions are open in topics that you are not authorized to read.')
+      denied || unavailable
+        ? h('p.faint', {}, unavailable ?? 'Some transactions are open in topics that you are not authorized to read.')
         : transactions.length
           ? h('div.few', {}, [...Map.groupBy(transactions, key)].map(row))
           : !unasked && h('p.faint', {}, 'No transaction has been open for more than 10 seconds.'),
