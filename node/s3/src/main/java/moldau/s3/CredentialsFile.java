@@ -96,6 +96,9 @@ final class CredentialsFile implements AwsCredentialsProvider {
         if (id.isEmpty() || secret.isEmpty()) {
             throw new IllegalArgumentException(path + " must set " + idKey + " and " + secretKey);
         }
+        if (!id.matches("[!-~&&[^\"']]+")) {
+            throw new IllegalArgumentException(path + " has quotes, spaces or characters outside ASCII in " + idKey);
+        }
         return token.isEmpty() ? AwsBasicCredentials.create(id, secret)
                 : AwsSessionCredentials.create(id, secret, token);
     }

@@ -185,6 +185,8 @@ class BucketCredentialsTest {
         Files.writeString(file, "[default]\nhunter2\n");
         assertFalse(assertThrows(IllegalArgumentException.class, () -> open(file, null)).getMessage()
                 .contains("hunter2"));
+        Files.writeString(file, "[default]\naws_access_key_id = \"one\"\naws_secret_access_key = \"secret\"\n");
+        assertThrows(IllegalArgumentException.class, () -> open(file, null));
         Files.writeString(file, "\ufeff[default]\r\naws_access_key_id = one\r\naws_secret_access_key = secret\r\n");
         try (ObjectStore store = open(file, null)) {
             assertEquals("one null", signer(store));
