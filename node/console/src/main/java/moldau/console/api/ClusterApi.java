@@ -100,7 +100,7 @@ final class ClusterApi {
         // A broker that is up speaks for its node.
         topics.brokers().forEach(down::remove);
         topics.away().forEach(each -> down.add(each.brokerId()));
-        down.addAll(outage.silent().keySet());
+        topics.brokers().stream().filter(outage::isDown).forEach(down::add);
         boolean isRestricted = count == 0 && cluster.isRestricted();
         boolean showsNode = memory.history() != null && cluster.mayDescribe();
         call.json(json -> {
@@ -110,7 +110,7 @@ final class ClusterApi {
             json.writeStringProperty("bootstrap", cluster.bootstrap());
             json.writeStringProperty("release", release);
             if (cluster.user() != null) json.writeStringProperty("user", cluster.user());
-            json.writeNumberProperty("brokers", outage.responding(topics.brokers()).size());
+            json.writeNumberProperty("brokers", topics.brokers().stream().filter(id -> !outage.isDown(id)).count());
             json.writeNumberProperty("brokersInAll", topics.cluster().brokers().size() + topics.away().size());
             json.writeArrayPropertyStart("down");
             for (int each : down) json.writeNumber(each);
@@ -224,7 +224,7 @@ final class ClusterApi {
             json.writeStringProperty("release", release);
             json.writeArrayPropertyStart("nodes");
             for (DescribeClusterResponse.Broker each : view.cluster().brokers()) {
-                node(json, each.withIsFenced(outage.silent().containsKey(each.brokerId())), known.get(each.brokerId()));
+                node(json, each.withIsFenced(outage.isDown(each.brokerId())), known.get(each.brokerId()));
             }
             for (DescribeClusterResponse.Broker each : view.away()) node(json, each, known.get(each.brokerId()));
             json.writeEndArray();

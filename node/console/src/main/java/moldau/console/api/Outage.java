@@ -4,19 +4,22 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 
-/// The parts of the cluster that would leave a request waiting. Brokers that the controller has fenced are not among
-/// them, because nothing is sent to those.
+/// The parts of the cluster that would leave a request waiting. Brokers that the controller has fenced leave none
+/// waiting, because nothing is sent to those.
 ///
 /// @param silent brokers that the metadata lists as running and that do not respond, with their addresses
 /// @param late brokers whose first response is still outstanding
+/// @param fenced brokers that the controller knows to be down, which a view may learn only seconds later
 /// @param quorum as the console's own node knows it; null if the console has no node
-record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, NodeMemory.QuorumState quorum) {
-    static final Outage NONE = new Outage(Collections.emptySortedMap(), Collections.emptySortedSet(), null);
+record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, Set<Integer> fenced,
+        NodeMemory.QuorumState quorum) {
+    static final Outage NONE = new Outage(Collections.emptySortedMap(), Collections.emptySortedSet(), Set.of(), null);
     static final String NO_CONTROLLER = "This is not available while the quorum has no active controller.";
     static final String NO_RESPONSE = "This is not available while a part of the cluster does not respond.";
 
@@ -26,6 +29,10 @@ record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, Node
 
     boolean isAny() {
         return hasNoController() || !silent.isEmpty() || !late.isEmpty();
+    }
+
+    boolean isDown(int broker) {
+        return silent.containsKey(broker) || fenced.contains(broker);
     }
 
     /// Returns the brokers among these that are worth a request.

@@ -2,6 +2,7 @@ package moldau.console.api;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -44,8 +45,13 @@ final class RollCall {
         boolean isRecent = last != null && System.nanoTime() - lastNanos < RECENT_NANOS;
         Admin admin = cluster.quickAdmin();
         var next = new HashMap<Integer, Ping>();
-        var brokers = admin.describeCluster().brokers();
+        var fenced = new TreeSet<Integer>();
+        var brokers = admin.describeCluster(true).brokers();
         for (DescribeClusterResponse.Broker each : brokers) {
+            if (each.isFenced()) {
+                fenced.add(each.brokerId());
+                continue;
+            }
             var at = new Endpoint(each.host(), each.port());
             Ping before = pings.get(each.brokerId());
             if (before != null && !before.at.equals(at)) before = null;
@@ -58,7 +64,7 @@ final class RollCall {
         CompletableFuture.allOf(pings.values().stream().filter(each -> each.before == Standing.UNKNOWN)
                 .map(Ping::outcome).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
-        last = tally();
+        last = tally(fenced);
         lastNanos = System.nanoTime();
         return last;
     }
@@ -70,7 +76,7 @@ final class RollCall {
                 System.nanoTime(), before);
     }
 
-    private Outage tally() {
+    private Outage tally(Set<Integer> fenced) {
         var silent = new TreeMap<Integer, Endpoint>();
         var late = new TreeSet<Integer>();
         pings.forEach((broker, ping) -> {
@@ -79,6 +85,6 @@ final class RollCall {
             if (standing == Standing.SILENT) silent.put(broker, ping.at);
             if (standing == Standing.UNKNOWN) late.add(broker);
         });
-        return new Outage(silent, late, memory.quorum().get());
+        return new Outage(silent, late, fenced, memory.quorum().get());
     }
 }
