@@ -67,6 +67,16 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."}
+      - alert: BalancerStalled
+        expr: max by (job, subject) (moldau_warning{rule="balancer-stalled"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "The balancer cannot make a move that is needed. The console's Cluster page says why."}
+      - alert: BalanceAdvised
+        expr: max by (job, subject) (moldau_warning{rule="balance-advised"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Replicas or leaders should move. The console's Cluster page shows which."}
       - alert: QueueAtLimit
         expr: max by (job, subject) (moldau_warning{rule="queue-at-limit"})
         for: 0m

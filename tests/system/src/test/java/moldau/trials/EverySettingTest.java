@@ -21,6 +21,8 @@ import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicDefaults;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.WithoutEffect;
+import moldau.console.balance.MoveThrottles;
+import moldau.console.plan.BalancePolicy;
 import org.junit.jupiter.api.Test;
 
 /// Every setting of a node is obeyed somewhere, or whoever gives it is told that it has no effect
@@ -53,6 +55,10 @@ class EverySettingTest {
                 .importPackages("moldau.broker", "moldau.server", "moldau.base.tls", "moldau.wire.sasl")) {
             for (JavaFieldAccess access : each.getFieldAccessesFromSelf()) note(each, access);
         }
+        // The planner is a client, and reads its settings by their keys.
+        ofBrokers.addAll(BalancePolicy.KEYS);
+        ofBrokers.add(MoveThrottles.OWN_RATE);
+        ofTopics.add(BalancePolicy.PINNED);
         check(BrokerSettings.TABLE, this::isObeyed, WithoutEffect.BROKER);
         check(TopicSettings.TABLE, key -> ofTopics.contains(key) || OTHERWISE.contains(key), WithoutEffect.TOPIC);
         check(GroupSettings.TABLE, ofGroups::contains, WithoutEffect.GROUP);

@@ -33,7 +33,7 @@ class HelpTest {
     /// These examples start or stop processes, never end, or need more than one plain node. Only their options are
     /// checked.
     private static final Pattern NOT_RUN = Pattern.compile(String.join("|",
-            "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker drain|history)",
+            "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker (drain|remove)|history)",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
             "moldau analytics",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",

@@ -83,6 +83,7 @@ class JoiningTest {
         until("2 voters", "quorum", "status", "-b", first);
         String third = start("c", "--join", first);
         until("3 voters", "quorum", "status", "-b", third);
+        assertTrue(read(folder.resolve("c/moldau-node/server.properties")).contains("moldau.balance=act\n"));
 
         String plan = ok("", "balance", "--replicas", "3", "--apply", "--yes", "-b", third);
         assertTrue(plan.startsWith("3 partitions change, 6 replicas are copied\n"), plan);

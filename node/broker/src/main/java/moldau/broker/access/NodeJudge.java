@@ -24,10 +24,12 @@ record NodeJudge(Judge others) implements Judge {
     }
 
     /// A node reads a group's next record to learn its age. It creates and writes the topics for schemas and warnings.
+    /// The balancer reads the settings of brokers.
     private static boolean isNodeWork(AclOperation operation, ResourceType type) {
         return switch (operation) {
             case DESCRIBE -> type == ResourceType.TOPIC || type == ResourceType.GROUP || type == ResourceType.CLUSTER;
-            case DESCRIBE_CONFIGS, READ, WRITE, CREATE -> type == ResourceType.TOPIC;
+            case DESCRIBE_CONFIGS -> type == ResourceType.TOPIC || type == ResourceType.CLUSTER;
+            case READ, WRITE, CREATE -> type == ResourceType.TOPIC;
             default -> false;
         };
     }

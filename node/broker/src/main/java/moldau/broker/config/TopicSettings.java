@@ -184,5 +184,11 @@ public final class TopicSettings {
             TABLE.add(ofInt(TopicMirror.EPOCH_MIN, 0).between(0, 1 << 30).internal()
                     .note("Setting it raises the leader epochs of an existing topic to at least this value."));
 
+    /// Read by the planner, which is a client of the broker.
+    public static final Setting<Boolean> MOLDAU_BALANCE_PINNED =
+            TABLE.add(ofBoolean("moldau.balance.pinned", false).internal()
+                    .note("Whether balancing leaves the topic's replicas and leaders where they are. Lost replicas "
+                            + "are still replaced."));
+
     private TopicSettings() {}
 }

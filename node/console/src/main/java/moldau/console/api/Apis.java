@@ -19,6 +19,7 @@ public final class Apis {
         topics.answerOn(routes);
         new SettingApi(cluster, views, topics::forget).answerOn(routes);
         new MoveApi(cluster, views).answerOn(routes);
+        new BalanceApi(cluster, memory).answerOn(routes);
         new TransactionApi(cluster, views).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
         new RecordApi(cluster, views).answerOn(routes);

@@ -8,25 +8,44 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
+import moldau.console.balance.BalanceStatus;
+import moldau.console.balance.CommandedMoves;
+import moldau.console.balance.MoveRunner;
+import moldau.console.balance.MoveThrottles;
 import moldau.console.http.Call;
 import moldau.console.http.Refusal;
 import moldau.console.http.Routes;
-import moldau.console.operate.Plan;
 import moldau.console.operate.ReplicaCensus;
+import moldau.console.plan.BalancePlan;
+import moldau.console.plan.ClusterLayout;
+import moldau.console.plan.Obstacle;
+import moldau.console.plan.PlannedMove;
+import moldau.console.plan.Planner;
 import moldau.wire.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Replicas on their way to other brokers: the plans of `moldau balance` and `moldau broker drain`, single
 /// partitions, how far they have come, and calling them off.
 final class MoveApi {
+    private static final Logger LOG = LoggerFactory.getLogger(MoveApi.class);
     private static final int SHOWN_MAX = 100;
     private static final long UNKNOWN = -1;
 
+    /// A plan that the page has shown, with the request that it answers.
+    private record Preview(Map<String, Object> wish, String mark, BalancePlan plan) {}
+
     private final Cluster cluster;
     private final Views views;
+    private Preview shown;
+    /// The plan that this session is carrying out, or null.
+    private volatile CommandedMoves running;
 
     MoveApi(Cluster cluster, Views views) {
         this.cluster = cluster;
@@ -45,6 +64,7 @@ final class MoveApi {
         Admin admin = cluster.admin();
         var moving = admin.replicas().moving();
         Map<TopicPartition, Map<Integer, Long>> sizes = ReplicaCensus.sizes(admin, moving.keySet());
+        Map<TopicPartition, MoveThrottles.Mark> marks = marks(admin, moving.keySet());
         var rows = new ArrayList<Map<String, Object>>();
         moving.forEach((partition, move) -> {
             if (rows.size() == SHOWN_MAX) return;
@@ -56,89 +76,155 @@ final class MoveApi {
             long whole = has.isEmpty() ? UNKNOWN : Collections.max(has.values()) * move.addingReplicas().size();
             rows.add(Map.of("topic", partition.topic(), "partition", partition.partition(), "copied", copied,
                     "bytes", whole, "from", without(move.replicas(), move.addingReplicas()),
-                    "to", without(move.replicas(), move.removingReplicas())));
+                    "to", without(move.replicas(), move.removingReplicas()), "reason",
+                    marks.containsKey(partition) ? marks.get(partition).reason().words() : ""));
         });
         long misled = views.topics().topics().stream().flatMap(each -> each.partitions().stream())
                 .filter(each -> each.leaderId() != each.replicaNodes().getFirst()
                         && each.isrNodes().contains(each.replicaNodes().getFirst()) && each.leaderId() >= 0).count();
-        return Map.of("moves", rows, "inAll", moving.size(), "misled", misled);
+        BalanceStatus.Work left = running instanceof CommandedMoves moves ? moves.work() : BalanceStatus.Work.NONE;
+        return Map.of("moves", rows, "inAll", moving.size(), "misled", misled, "waiting", left.waiting(),
+                "seconds", left.running() == 0 ? UNKNOWN : left.secondsLeft());
+    }
+
+    /// Why the partitions that are shown are moving, as far as the caller may read the settings of their topics.
+    private static Map<TopicPartition, MoveThrottles.Mark> marks(Admin admin, Set<TopicPartition> moving) {
+        var marks = new HashMap<TopicPartition, MoveThrottles.Mark>();
+        for (String topic : moving.stream().limit(SHOWN_MAX).map(TopicPartition::topic).distinct().toList()) {
+            try {
+                for (var each : admin.configs(Admin.TOPIC, topic,
+                        List.of(MoveThrottles.LEADER_REPLICAS, MoveThrottles.FOLLOWER_REPLICAS))) {
+                    marks.putAll(MoveThrottles.marks(topic, MoveThrottles.entries(each.value())));
+                }
+            } catch (Refused e) {
+                LOG.debug("The throttles of topic {} are not known", topic, e);
+            }
+        }
+        return marks;
     }
 
     private static List<Integer> without(List<Integer> all, List<Integer> some) {
         return all.stream().filter(each -> !some.contains(each)).toList();
     }
 
-    /// With `"dry": true` only the plan is told. It is done if `seen` says that it is still the one that was told.
-    private void move(Call call) throws IOException {
+    /// With `"dry": true`, the plan is only shown. It is carried out if `seen` names the plan that was shown, and the
+    /// replicas are still where they were then.
+    private synchronized void move(Call call) throws IOException {
         Given given = Given.of(call.body());
-        Admin admin = cluster.admin();
-        ReplicaCensus census = ReplicaCensus.of(admin);
-        Plan plan = plan(census, given);
-        int wanted = plan.changes().size();
-        plan.without(census.leaderless());
-        int leaderless = wanted - plan.changes().size();
-        plan.without(admin.replicas().moving().keySet().stream().filter(census.replicas()::containsKey).toList());
-        Map<TopicPartition, List<Integer>> changes = plan.changes();
-        String mark = UUID.nameUUIDFromBytes(changes.toString().getBytes(StandardCharsets.UTF_8)).toString();
+        var moves = new CommandedMoves(cluster.admin(), warning -> LOG.warn("A reassignment from the console {}",
+                warning));
+        String what = given.text("what");
+        if (what.equals("balance")) moves.use(moves.policy().withoutDrained());
         if (given.flag("dry")) {
-            SmallAnswer.send(call, Map.of("seen", mark, "inAll", changes.size(), "copies", plan.copies(),
-                    "bytes", bytes(plan), "leaderless", leaderless, "moving", wanted - leaderless - changes.size(),
-                    "changes", changes.entrySet().stream().limit(SHOWN_MAX).map(each -> Map.of(
-                            "topic", each.getKey().topic(), "partition", each.getKey().partition(),
-                            "from", plan.before(each.getKey()), "to", each.getValue())).toList(),
-                    "loads", plan.loads().stream().map(each -> Map.of("broker", each.broker(),
-                            "replicas", each.replicas(), "replicasThen", each.replicasThen(),
-                            "leads", each.leads(), "leadsThen", each.leadsThen())).toList(),
-                    "stays", given.text("what").equals("drain") ? plan.heldBy(given.count("broker")).size() : 0));
+            if (what.equals("balance")) moves.measureTraffic();
+            BalancePlan plan = plan(moves, given);
+            shown = new Preview(wish(given), mark(plan), plan);
+            SmallAnswer.send(call, describe(shown, moves, given));
             return;
         }
-        if (!mark.equals(given.text("seen"))) {
+        // Partitions grow all the time, so a new plan would rarely be the one that was shown.
+        boolean isShown = shown != null && shown.wish.equals(wish(given)) && shown.plan.moves().stream().allMatch(
+                each -> moves.layout().partition(each.partition()) instanceof ClusterLayout.Partition now
+                        && now.replicas().equals(each.from()));
+        BalancePlan plan = isShown ? shown.plan : plan(moves, given);
+        if (!mark(plan).equals(given.text("seen"))) {
             throw new Refusal(409, "the cluster has changed since this plan was made; review the new plan");
         }
-        if (!changes.isEmpty()) {
-            check(admin.replicas().move(changes), Set.of());
-            // Where only the order changed the preferred can lead at once; the others are refused, and wait.
-            admin.replicas().elect(changes.keySet(), false);
+        if (running instanceof CommandedMoves other && other.work().waiting() > 0) {
+            throw new Refusal(409, "an earlier plan is still being carried out; wait for it, or cancel it");
+        }
+        shown = null;
+        begin(moves, plan);
+        if (what.equals("balance")) moves.forgetDrained();
+        if (what.equals("drain") && plan.loads().stream().anyMatch(each -> each.broker() == given.count("broker"))) {
+            moves.listAsDrained(given.count("broker"));
         }
         done(call);
     }
 
-    private static Plan plan(ReplicaCensus census, Given given) {
-        return switch (given.text("what")) {
-            case "balance" -> census.plan()
-                    .atLeast(given.fields().containsKey("replicas") ? given.count("replicas") : 0).balance();
-            case "drain" -> census.plan().drain(given.count("broker"));
+    private static Map<String, Object> wish(Given given) {
+        var wish = new HashMap<>(given.fields());
+        wish.keySet().removeAll(Set.of("dry", "seen"));
+        return wish;
+    }
+
+    private static String mark(BalancePlan plan) {
+        var text = new StringBuilder();
+        for (PlannedMove each : plan.moves()) text.append(each.partition()).append(each.to()).append(each.inside());
+        return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static BalancePlan plan(CommandedMoves moves, Given given) {
+        Planner planner = moves.planner();
+        return (switch (given.text("what")) {
+            case "balance" -> planner.raiseTo(given.fields().containsKey("replicas") ? given.count("replicas") : 0)
+                    .balance();
+            case "drain" -> planner.drain(given.count("broker"));
             case "partition" -> {
                 var partition = new TopicPartition(given.text("topic"), given.count("partition"));
-                List<Integer> now = census.replicas().get(partition);
+                ClusterLayout.Partition now = moves.layout().partition(partition);
                 if (now == null) throw new Refusal(404, "partition " + partition + " does not exist");
                 List<Integer> to = given.counts("to");
                 if (to.isEmpty() || Set.copyOf(to).size() < to.size()) {
                     throw new Refusal(400, "specify at least one broker, and no broker twice");
                 }
-                for (int each : without(to, now)) {
-                    if (!census.brokers().contains(each)) throw new Refusal(409, "broker " + each + " is not running");
+                for (int each : without(to, now.replicas())) {
+                    if (moves.layout().brokers().get(each) instanceof ClusterLayout.Broker it && !it.isAway()) continue;
+                    throw new Refusal(409, "broker " + each + " is not running");
                 }
-                yield census.plan().place(partition, to);
+                yield planner.place(partition, to);
             }
             default -> throw new Refusal(400, "'what' must be balance, drain or partition");
-        };
+        }).plan();
     }
 
-    /// That have to be copied.
-    private long bytes(Plan plan) {
-        Map<TopicPartition, List<Integer>> changes = plan.changes();
-        Map<TopicPartition, Map<Integer, Long>> sizes = ReplicaCensus.sizes(cluster.admin(), changes.keySet());
-        long bytes = 0;
-        for (var each : changes.entrySet()) {
-            if (!sizes.containsKey(each.getKey())) return UNKNOWN;
-            bytes += Collections.max(sizes.get(each.getKey()).values())
-                    * without(each.getValue(), plan.before(each.getKey())).size();
-        }
-        return bytes;
+    private static Map<String, Object> describe(Preview preview, CommandedMoves moves, Given given) {
+        BalancePlan plan = preview.plan;
+        var answer = new HashMap<String, Object>(Map.of("seen", preview.mark, "inAll", plan.moves().size(),
+                "copies", plan.copies(), "bytes", plan.bytes(), "seconds", moves.estimate(plan).secondsLeft(),
+                "leaderless", plan.blockedBy(Obstacle.NO_LEADER).size(),
+                "moving", plan.blockedBy(Obstacle.REASSIGNING).size(), "obstacles", plan.obstaclesInWords(),
+                "fewerRacks", plan.fewerRacks().size()));
+        answer.put("changes", plan.moves().stream().limit(SHOWN_MAX).map(BalanceApi::describe).toList());
+        answer.put("loads", plan.loads().stream().map(each -> Map.of("broker", each.broker(),
+                "replicas", each.now().replicas(), "replicasThen", each.then().replicas(),
+                "leads", each.now().leads(), "leadsThen", each.then().leads(),
+                "bytes", each.now().bytes(), "bytesThen", each.then().bytes())).toList());
+        answer.put("stays", !given.text("what").equals("drain") ? 0
+                : moves.layout().heldBy(given.count("broker")).size() - plan.moves().stream()
+                        .filter(each -> each.removing().contains(given.count("broker"))).count());
+        return answer;
+    }
+
+    /// Starts the first moves while the caller waits, so that a refusal reaches the page. The others follow on a thread
+    /// that ends with the plan, or with the session whose permissions it uses.
+    private void begin(CommandedMoves moves, BalancePlan plan) {
+        moves.begin(plan);
+        var refusals = new TreeMap<TopicPartition, Replicas.Outcome>();
+        moves.refused().forEach((name, why) -> refusals.put(name, new Replicas.Outcome(why.code(), why.words())));
+        if (!refusals.isEmpty()) moves.abandon();
+        running = moves;
+        Thread.ofVirtual().name("moves").start(() -> {
+            try {
+                while (!moves.isOver()) moves.advance();
+                moves.ended().stream().filter(each -> each.end() == MoveRunner.End.FAILED).findFirst().ifPresent(each ->
+                        LOG.warn("The console could not move {}: {}", each.move().partition(), each.why()));
+            } catch (RuntimeException e) {
+                LOG.warn("The console stopped a plan before {} of its moves had started: {}", moves.work().waiting(),
+                        e.toString());
+            } finally {
+                forget(moves);
+            }
+        });
+        check(refusals, Set.of());
+    }
+
+    private synchronized void forget(CommandedMoves moves) {
+        if (running == moves) running = null;
     }
 
     private void cancel(Call call) throws IOException {
+        if (running instanceof CommandedMoves moves) moves.abandon();
         Replicas replicas = cluster.admin().replicas();
         var off = new HashMap<TopicPartition, List<Integer>>();
         for (TopicPartition each : replicas.moving().keySet()) off.put(each, List.of());
@@ -159,7 +245,7 @@ final class MoveApi {
         if (refused.isEmpty()) return;
         Replicas.Outcome first = refused.getFirst().getValue();
         throw new Refusal(first.error() == Errors.CLUSTER_AUTHORIZATION_FAILED ? 403 : 409,
-                refused.size() + " of " + outcomes.size() + " partitions were rejected, for example "
+                refused.size() + " partitions were rejected, for example "
                 + refused.getFirst().getKey() + ": " + first.words());
     }
 

@@ -33,11 +33,6 @@ public record ReplicaCensus(
                 replicas, leaders, now.brokers().stream().map(MetadataResponse.Broker::nodeId).toList());
     }
 
-    /// One that changes nothing yet.
-    public Plan plan() {
-        return new Plan(replicas, brokers);
-    }
-
     /// There is nobody to ask about these, or to copy them from.
     public Set<TopicPartition> leaderless() {
         var found = new TreeSet<>(leaders.keySet());

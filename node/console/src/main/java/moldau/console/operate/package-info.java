@@ -1,2 +1,2 @@
-/// What operators find out and plan, the same for the console's pages and for the commands.
+/// What operators find out, the same for the console's pages and for the commands.
 package moldau.console.operate;

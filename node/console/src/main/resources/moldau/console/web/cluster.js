@@ -4,6 +4,7 @@ import { frame } from './shell.js';
 import { watch } from './api.js';
 import { params, remember } from './address.js';
 import { copy } from './talk.js';
+import { watchBalancer } from './balancer.js';
 import { balance, drain, watchMoves } from './moves.js';
 import { ofBrokers, settingList } from './setting-list.js';
 import { watchTransactions } from './transactions.js';
@@ -152,5 +153,6 @@ whose.onchange = () => {
   lookAtSettings();
 };
 const lookAtMoves = watchMoves($('moves'));
+watchBalancer($('balancer'), $('mode'));
 watchTransactions($('transactions'));
 watch('/api/cluster', 3000, told);

@@ -5,6 +5,7 @@ import { post, watch } from './api.js';
 import { moldau, script } from './commands.js';
 import { change, choice, confirm, counted, input, shift } from './change.js';
 import { redraw } from './rows.js';
+import { route } from './balancer.js';
 
 const brokers = (ids) => ids.join(', ');
 const called = (each) => name(`${each.topic}-${each.partition}`, 12);
@@ -14,10 +15,11 @@ async function planned(wish, shell) {
   const most = Math.max(1, ...plan.loads.map((each) => each.replicasThen));
   const loses = plan.changes.some((each) => each.to.length < each.from.length);
   const copied = plan.copies
-    ? `${counted(plan.copies, 'replica is', 'replicas are')} copied${plan.bytes < 0 ? '' : `, ${fmt.bytes(plan.bytes)}`}`
+    ? `${counted(plan.copies, 'replica is', 'replicas are')} copied${plan.bytes < 0 ? '' : `, ${fmt.bytes(plan.bytes)}`}` +
+      (plan.seconds > 1 ? `, in about ${fmt.span(plan.seconds)}` : '')
     : 'nothing is copied';
-  const pair = (now, then) =>
-    now === then ? h('span.soft', {}, fmt.int(now)) : shift(fmt.int(now), fmt.int(then));
+  const pair = (now, then, text = fmt.int) =>
+    now === then ? h('span.soft', {}, text(now)) : shift(text(now), text(then));
   const load = (each) =>
     h(
       'div.lv.load',
@@ -25,6 +27,7 @@ async function planned(wish, shell) {
       h('span', {}, `Broker ${each.broker}`),
       pair(each.replicas, each.replicasThen),
       pair(each.leads, each.leadsThen),
+      pair(each.bytes, each.bytesThen, fmt.bytes),
     );
   const note = (n, text) => n > 0 && h('p.warn', {}, `${counted(n, 'partition')} ${text}`);
   const shows = [
@@ -39,7 +42,7 @@ async function planned(wish, shell) {
           h(
             'div.lv.load.faint.heads',
             {},
-            ['', 'Replicas', 'Leaders'].map((text) => h('span', {}, text)),
+            ['', 'Replicas', 'Leaders', 'Size'].map((text) => h('span', {}, text)),
           ),
           plan.loads.map(load),
           h('div.lv.faint.heads', {}, h('span', {}, 'Partition'), h('span.v', {}, 'Brokers')),
@@ -51,7 +54,8 @@ async function planned(wish, shell) {
                 'div.lv',
                 {},
                 called(each),
-                h('span.v', {}, shift(brokers(each.from), brokers(each.to))),
+                h('span.soft.cut', { title: each.reason }, each.reason),
+                h('span.v', {}, route(each)),
               ),
             ),
             plan.inAll > plan.changes.length &&
@@ -59,8 +63,8 @@ async function planned(wish, shell) {
           ),
         ]
       : h('p.faint', {}, 'Nothing would move.'),
-    note(plan.leaderless, 'cannot be reassigned without a leader.'),
-    note(plan.moving, 'with a reassignment in progress will be skipped.'),
+    plan.obstacles.map((each) => h('p.warn', {}, `${each}.`)),
+    note(plan.fewerRacks, 'will be in fewer racks.'),
     note(plan.stays, 'will keep a replica on this broker.'),
     loses && h('div.loss', {}, h('p', {}, 'The replication factor decreases, and the removed replicas are deleted.')),
   ];
@@ -68,7 +72,7 @@ async function planned(wish, shell) {
     post('/api/moves', { ...wish, seen: plan.seen }).then(
       () => `Reassigning ${counted(plan.inAll, 'partition')}`,
     );
-  return { shows, shell, risky: loses, run: plan.inAll > 0 && run };
+  return { shows, shell, risky: loses || plan.fewerRacks > 0, run: plan.inAll > 0 && run };
 }
 
 export function balance(nodes, done) {
@@ -76,7 +80,7 @@ export function balance(nodes, done) {
   const copies = choice([['', 'keep the replication factor'], ...counts.slice(1)]);
   change({
     title: 'Balance the brokers',
-    lead: 'Spreads replicas and leaders evenly over the brokers. Clients keep working during the reassignment.',
+    lead: 'Spreads replicas over racks, and evens out bytes, traffic and leaders. Clients keep working meanwhile.',
     fields: [['Replicas', copies]],
     act: 'Move',
     isWide: true,
@@ -193,7 +197,8 @@ export function watchMoves(box) {
       'div.lv',
       { '--part': each.bytes > 0 ? Math.min(1, each.copied / each.bytes) : 0 },
       called(each),
-      shift(brokers(each.from), brokers(each.to)),
+      route(each),
+      h('span.soft.cut', { title: each.reason }, each.reason),
       h(
         'span.v.soft',
         {},
@@ -207,15 +212,19 @@ export function watchMoves(box) {
       h('span.soft', {}, text),
       h('button.btn.tiny', { 'data-key': act, onclick }, act),
     );
-  const look = watch('/api/moves', 2000, ({ denied, unavailable, moves, inAll, misled }) =>
+  const look = watch('/api/moves', 2000, ({ denied, unavailable, moves, inAll, waiting, seconds, misled }) =>
     redraw(
       box,
       denied || unavailable
         ? h('p.faint', {}, unavailable ?? 'You are not authorized to see reassignments.')
-        : inAll
+        : inAll + waiting
           ? [
               h('div.few', {}, moves.map(row)),
-              offer(`${counted(inAll, 'partition')} remaining.`, 'Cancel all…', () => cancel(inAll)),
+              offer(
+                `${counted(inAll + waiting, 'partition')} remaining${seconds > 1 ? `, about ${fmt.span(seconds)}` : ''}.`,
+                'Cancel all…',
+                () => cancel(inAll + waiting),
+              ),
             ]
           : [
               h('p.faint', {}, 'No reassignment is in progress.'),

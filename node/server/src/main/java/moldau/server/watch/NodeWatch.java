@@ -61,6 +61,7 @@ public final class NodeWatch implements AutoCloseable {
     private final Lookout lookout;
     private final Sampler sampler;
     private final Findings findings;
+    private final NodeBalancer balancer;
     private final List<NoticePost> posts = new ArrayList<>();
     /// Null unless the webhook is Alertmanager's API.
     private final NoticePost alertmanager;
@@ -85,6 +86,7 @@ public final class NodeWatch implements AutoCloseable {
         this.lookout = new Lookout(node.settings(), cluster);
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
+        this.balancer = new NodeBalancer(node, connection);
         this.alertmanager = settings.isForAlertmanager() ? NoticePost.to(settings.url()) : null;
         if (settings.url() != null && alertmanager == null) posts.add(NoticePost.to(settings.url()));
         if (!settings.topic().isEmpty()
@@ -98,12 +100,13 @@ public final class NodeWatch implements AutoCloseable {
         WarningSettings.of(node.settings());
     }
 
-    /// Begins, unless the node is one that nobody can ask and that has nobody to tell.
+    /// Starts the balancer, and watches unless the node is one that nobody can ask and that has nobody to tell.
     public NodeWatch start() {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
                 || !all.get(BrokerSettings.MOLDAU_METRICS_LISTENERS).isEmpty();
         if (isAsked || !posts.isEmpty() || alertmanager != null) thread.start();
+        balancer.start();
         return this;
     }
 
@@ -154,6 +157,7 @@ public final class NodeWatch implements AutoCloseable {
         if (warnings == null) warnings = new OpenWarnings(id, file.read(), found.atMs());
         Findings.Verdict verdict = findings.of(found, warnings.openIds());
         for (LastingFailure each : node.vitals().lastingFailures(id)) verdict.found().add(findings.of(each));
+        verdict.found().addAll(balancer.warnings());
         verdict.found().removeIf(settings::isOff);
         for (Notice each : warnings.next(verdict, found.speaker(), found.atMs())) {
             if (each.isEnd()) LOG.info("{}", Printable.escape(each.text()));
@@ -184,11 +188,13 @@ public final class NodeWatch implements AutoCloseable {
     public NodeMemory memory() {
         return new NodeMemory(id, history, () -> recent() instanceof Seen last ? last.holding : List.of(),
                 () -> node.vitals().quorum() instanceof QuorumFigures quorum
-                        ? new NodeMemory.QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null);
+                        ? new NodeMemory.QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null,
+                balancer::view);
     }
 
     /// As of the last look.
     public void tell(Readings to) {
+        balancer.tell(to);
         if (!(recent() instanceof Seen last)) return;
         for (WarningRule each : WarningRule.values()) to.value(OPEN, 0, "rule", each.word());
         for (Warning each : last.ours) {
@@ -205,6 +211,7 @@ public final class NodeWatch implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
+        balancer.close();
         posts.forEach(NoticePost::close);
         if (alertmanager != null) alertmanager.close();
         cluster.close();

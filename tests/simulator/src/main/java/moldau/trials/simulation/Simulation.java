@@ -49,6 +49,7 @@ public final class Simulation {
     private final ReplicaLedger replicas;
     private final Presidents presidents;
     private final RequestTally requests = new RequestTally();
+    private Guest guest = Guest.NONE;
     private Throwable cause;
 
     private Simulation(Plan plan, Trace trace) {
@@ -105,7 +106,13 @@ public final class Simulation {
 
     /// As above, with somebody looking.
     public static Report run(Plan plan, Trace trace) {
+        return run(plan, trace, Guest.NONE);
+    }
+
+    /// As above, with one more client.
+    public static Report run(Plan plan, Trace trace, Guest guest) {
         var simulation = new Simulation(plan, trace);
+        simulation.guest = guest;
         try {
             simulation.run();
         } catch (AssertionError noticed) {
@@ -119,6 +126,7 @@ public final class Simulation {
             cluster.start(universe);
             founder.start();
             operators.start();
+            guest.start(universe, stage.bootstrap());
             for (Resident each : residents) if (!(each instanceof Machine)) each.start();
         });
         harm.schedule(plan.faults());
@@ -207,6 +215,7 @@ public final class Simulation {
             }
         }
         String missing = operators.whatIsMissing();
+        if (missing.isEmpty()) missing = guest.whatIsMissing();
         if (!missing.isEmpty()) return missing;
         if (missing.isEmpty()) missing = harm.whatIsRotten();
         if (!missing.isEmpty()) return missing;

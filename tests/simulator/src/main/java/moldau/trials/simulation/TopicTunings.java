@@ -51,6 +51,7 @@ final class TopicTunings {
                 never("unclean.leader.election.enable", "whoever sets it gives up what was acknowledged"),
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),
                 never("errors.deadletterqueue.*", "the topic of dead letters is created so"),
+                never("moldau.balance.pinned", "only the planner reads it"),
                 never("moldau.schema.required", "a simulated node has no registry"),
                 never("moldau.remote.compact", TIER_STAYS),
                 never("remote.storage.enable", TIER_STAYS),

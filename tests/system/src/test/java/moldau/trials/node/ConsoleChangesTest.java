@@ -132,6 +132,7 @@ class ConsoleChangesTest {
 
         JsonNode move = two.get("/api/moves").at("/moves/0");
         assertEquals("[1] [2]", move.get("from") + " " + move.get("to"));
+        await("requested by an operator", () -> two.get("/api/moves").at("/moves/0/reason").asText());
         assertTrue(move.get("bytes").asInt() > 20_000 && move.get("copied").asInt() < 20_000, move.toString());
         two.post(200, "/api/moves/cancel", "{}");
 

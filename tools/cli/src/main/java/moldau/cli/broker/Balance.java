@@ -9,10 +9,10 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.Links;
-import moldau.console.operate.Plan;
+import moldau.console.plan.BalancePlan;
 
-/// `moldau balance --plan|--apply`: evens out how many partitions brokers hold and lead. With
-/// `--replicas` what has fewer gets so many first, as after a cluster has grown.
+/// `moldau balance --plan|--apply`: pursues all goals of the planner once. With `--replicas`, partitions that have
+/// fewer replicas get more first, as after a cluster has grown.
 public final class Balance {
     /// The broker that is asked may hear of the last move a little after the controller.
     private static final long HEARSAY_MS_MAX = 5_000;
@@ -20,7 +20,7 @@ public final class Balance {
     private Balance() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar("moldau balance --plan|--apply")
+        Arguments given = Session.read(terminal, Moving.withThrottle(Session.grammar("moldau balance --plan|--apply"))
                 .value("--replicas", "count", "raise the replication factor of partitions that have fewer replicas")
                 .flag("--plan", "show what would change (default)")
                 .flag("--apply", "carry out the plan").flag("-y,--yes", "do not ask for confirmation"), words);
@@ -30,24 +30,34 @@ public final class Balance {
         if (given.has("--replicas") && (replicas < 1 || replicas > 100)) {
             throw given.grammar().misused("--replicas must be between 1 and 100");
         }
-        return Session.run(terminal, given, null, cluster -> balance(terminal, given, cluster, replicas));
+        long throttle = Moving.throttle(given);
+        return Session.run(terminal, given, null,
+                cluster -> balance(terminal, given, cluster, new Moving(terminal, cluster, throttle), replicas));
     }
 
     /// @param replicas 0 to leave their numbers as they are
-    private static int balance(Terminal terminal, Arguments given, ClusterClients cluster, int replicas) {
-        var moving = new Moving(terminal, cluster);
-        Plan plan = moving.plan().atLeast(replicas).balance().without(moving.leaderless());
+    private static int balance(
+            Terminal terminal, Arguments given, ClusterClients cluster, Moving moving, int replicas) {
+        moving.moves().use(moving.moves().policy().withoutDrained());
+        moving.moves().measureTraffic();
+        BalancePlan plan = moving.moves().planner().raiseTo(replicas).balance().plan();
         moving.show(plan);
+        for (String each : plan.obstaclesInWords()) terminal.err().println("warning " + each);
         boolean raises = replicas > 0
                 && showDefaults(terminal, ReplicationDefaults.of(cluster), Math.min(replicas, plan.loads().size()));
-        if (!given.has("--apply") || plan.changes().isEmpty() && !raises) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, plan.changes().isEmpty() ? "This will change the setting."
+        if (!given.has("--apply") || plan.moves().isEmpty() && !raises) return Exit.OK;
+        if (!Session.isConfirmed(terminal, given, plan.moves().isEmpty() ? "This will change the setting."
                 : "This will move these replicas.")) {
             return Exit.FAILED;
         }
-        int exit = moving.run(plan);
+        moving.moves().forgetDrained();
+        int skipped = moving.run(plan);
+        if (skipped > 0) {
+            terminal.err().println("warning " + skipped + " partitions did not move, because the cluster has changed"
+                    + " since the plan was made; run this command again");
+        }
         if (raises) raiseInSync(terminal, cluster);
-        return exit;
+        return Exit.OK;
     }
 
     /// What becomes of topics that are made later.

@@ -2,151 +2,135 @@ package moldau.cli.broker;
 
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Replicas;
-import moldau.client.TopicPartition;
-import moldau.client.net.Links;
-import moldau.console.operate.Plan;
-import moldau.console.operate.ReplicaCensus;
-import moldau.wire.Errors;
+import moldau.console.balance.BalanceStatus;
+import moldau.console.balance.CommandedMoves;
+import moldau.console.balance.MoveRunner.End;
+import moldau.console.balance.MoveRunner.Ended;
+import moldau.console.plan.BalancePlan;
+import moldau.console.plan.PlannedMove;
 
-/// A plan shown, and done: what leads and holds partitions now, the moves, their progress, and the
-/// elections that let preferred leaders lead.
+/// Shows a plan on the terminal, and then its progress.
 final class Moving {
+    private static final String THROTTLE = "--throttle";
+    private static final long THROTTLE_LEAST = 1_000;
+    private static final long THROTTLE_MAX = 1_000_000_000_000L;
     private static final int SHOWN_MAX = 20;
     private static final int BAR_WIDTH = 24;
-    private static final long LOOK_NANOS = 1_000_000_000L;
 
     private final Terminal terminal;
-    private final ClusterClients cluster;
-    private Set<TopicPartition> leaderless = Set.of();
+    private final CommandedMoves moves;
 
-    Moving(Terminal terminal, ClusterClients cluster) {
+    /// @param throttle in bytes per second; 0 for the cluster's setting
+    Moving(Terminal terminal, ClusterClients cluster, long throttle) {
         this.terminal = terminal;
-        this.cluster = cluster;
+        this.moves = new CommandedMoves(cluster.admin(), warning -> terminal.err().println("warning " + warning));
+        if (throttle > 0) moves.use(moves.policy().withBytesPerSecond(throttle));
     }
 
-    Plan plan() {
-        ReplicaCensus census = ReplicaCensus.of(cluster.admin());
-        leaderless = census.leaderless();
-        return census.plan();
+    static Grammar withThrottle(Grammar grammar) {
+        return grammar.value(THROTTLE, "bytes",
+                "bytes per second that each broker copies (default: moldau.balance.bytes.per.second)");
     }
 
-    /// Partitions that had no leader when the plan was made: there is nobody to copy them from.
-    Set<TopicPartition> leaderless() {
-        return leaderless;
+    /// Returns 0 if no throttle was given.
+    static long throttle(Arguments given) {
+        long throttle = given.number(THROTTLE, 0);
+        if (given.has(THROTTLE) && (throttle < THROTTLE_LEAST || throttle > THROTTLE_MAX)) {
+            throw given.grammar().misused(THROTTLE + " must be between " + THROTTLE_LEAST + " and " + THROTTLE_MAX);
+        }
+        return throttle;
     }
 
-    void show(Plan plan) {
+    CommandedMoves moves() {
+        return moves;
+    }
+
+    void show(BalancePlan plan) {
         PrintStream out = terminal.out();
-        SortedMap<TopicPartition, List<Integer>> changes = plan.changes();
-        out.println(changes.size() + " partitions change, " + plan.copies() + " replicas are copied");
-        if (changes.isEmpty()) return;
-        out.println();
-        var moves = new Table("PARTITION", "NOW", "THEN");
-        int shown = 0;
-        for (var each : changes.entrySet()) {
-            if (shown++ < SHOWN_MAX) moves.row(each.getKey(), text(plan.before(each.getKey())), text(each.getValue()));
+        out.println(plan.moves().size() + " partitions change, " + plan.copies() + " replicas are copied");
+        if (plan.moves().isEmpty()) return;
+        if (plan.bytes() > 0) {
+            out.println(ProgressLine.size(plan.bytes()) + " to copy, which takes about "
+                    + BalanceStatus.span(moves.estimate(plan).secondsLeft()) + " at "
+                    + ProgressLine.size(moves.policy().bytesPerSecond()) + " per second and broker");
         }
-        moves.print(out);
-        if (changes.size() > SHOWN_MAX) out.println("... and " + (changes.size() - SHOWN_MAX) + " more");
         out.println();
-        int most = 1;
-        for (Plan.Load each : plan.loads()) most = Math.max(most, Math.max(each.replicas(), each.replicasThen()));
-        for (Plan.Load each : plan.loads()) {
-            out.println("broker " + each.broker() + "  now  " + bar(each.replicas(), most) + " " + each.replicas()
-                    + " replicas, leads " + each.leads());
-            out.println(" ".repeat(("broker " + each.broker()).length()) + "  then " + bar(each.replicasThen(), most)
-                    + " " + each.replicasThen() + " replicas, leads " + each.leadsThen());
+        var table = new Table("PARTITION", "NOW", "THEN", "REASON");
+        plan.moves().stream().limit(SHOWN_MAX).forEach(each -> table.row(each.partition(), text(each.from()),
+                text(each.to()), each.reason().words() + (each.inside() == null ? ""
+                        : ": to " + each.inside().directory() + " on broker " + each.inside().broker())));
+        table.print(out);
+        if (plan.moves().size() > SHOWN_MAX) out.println("... and " + (plan.moves().size() - SHOWN_MAX) + " more");
+        out.println();
+        int most = plan.loads().stream().mapToInt(each -> Math.max(each.now().replicas(), each.then().replicas()))
+                .reduce(1, Math::max);
+        for (BalancePlan.Load each : plan.loads()) {
+            String broker = "broker " + each.broker();
+            out.println(broker + "  now  " + text(each.now(), most));
+            out.println(" ".repeat(broker.length()) + "  then " + text(each.then(), most));
         }
+        warnOfRefusedWrites(plan);
     }
 
-    private static String bar(int count, int most) {
-        return "#".repeat(count * BAR_WIDTH / most);
+    /// While a partition has an additional replica, it needs one more in sync, up to `min.insync.replicas`.
+    private void warnOfRefusedWrites(BalancePlan plan) {
+        List<PlannedMove> refusing = plan.moves().stream().filter(each -> !each.adding().isEmpty()
+                && each.from().size() < moves.layout().topic(each.partition().topic()).minInSync()).toList();
+        if (refusing.isEmpty()) return;
+        terminal.err().println("warning " + refusing.size() + " partitions, such as " + refusing.getFirst().partition()
+                + ", have fewer replicas than min.insync.replicas, and refuse writes with acks=all while they move");
+    }
+
+    private static String text(BalancePlan.Share share, int most) {
+        return "#".repeat(share.replicas() * BAR_WIDTH / most) + " " + share.replicas() + " replicas, leads "
+                + share.leads() + ", " + ProgressLine.size(share.bytes());
     }
 
     private static String text(List<Integer> brokers) {
         return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /// Moves, waits until all is where it should be, and lets the preferred lead.
-    int run(Plan plan) {
-        SortedMap<TopicPartition, List<Integer>> changes = plan.changes();
-        if (changes.isEmpty()) return Exit.OK;
-        Replicas replicas = cluster.admin().replicas();
-        for (var each : replicas.move(changes).entrySet()) {
-            if (each.getValue().error() == Errors.NONE) continue;
-            throw Failure.of(Exit.FAILED, "M-" + (1000 + each.getValue().error()) + " "
-                    + Errors.name(each.getValue().error()), each.getKey() + ": " + each.getValue().words());
-        }
-        Links links = cluster.admin().links();
-        int told = -1;
-        try (var copies = new Copies(changes)) {
-            while (true) {
-                Set<TopicPartition> left = new TreeSet<>(replicas.moving().keySet());
-                left.retainAll(changes.keySet());
-                if (left.size() != told) {
-                    told = left.size();
-                    copies.makeRoom();
-                    terminal.out().println(changes.size() - told + " of " + changes.size()
-                            + " partitions are in place");
+    /// Carries out a plan, and waits until its throttles are removed.
+    ///
+    /// @return the number of moves that were skipped, because the cluster had changed before their turn came
+    int run(BalancePlan plan) {
+        if (plan.moves().isEmpty()) return 0;
+        long bytes = Math.max(0, plan.bytes());
+        try (var progress = new ProgressLine(terminal, bytes)) {
+            moves.begin(plan);
+            for (int told = -1;; moves.advance()) {
+                if (!moves.refused().isEmpty()) moves.abandon();
+                int done = count(End.DONE);
+                if (done != told) {
+                    progress.clear();
+                    terminal.out().println(done + " of " + plan.moves().size() + " partitions are in place");
                     terminal.out().flush();
+                    told = done;
                 }
-                if (left.isEmpty() || !links.pause()) break;
-                copies.look();
+                if (moves.isOver()) break;
+                if (bytes > 0) progress.at(Math.clamp(bytes - moves.work().bytesLeft(), 0, bytes));
             }
         }
-        replicas.elect(changes.keySet(), false);
-        return Exit.OK;
+        if (!moves.refused().isEmpty()) throw moves.refused().values().iterator().next();
+        for (Ended each : moves.ended()) {
+            if (each.end() != End.FAILED && each.end() != End.OVERRULED) continue;
+            throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", each.move().partition() + " did not move: "
+                    + (each.end() == End.FAILED ? each.why() : "somebody has cancelled or replaced its reassignment"))
+                    .hint("to go on", "run this command again");
+        }
+        return count(End.SKIPPED);
     }
 
-    /// How much of the new replicas is there already; asked for only where a person looks.
-    private final class Copies implements AutoCloseable {
-        private final SortedMap<TopicPartition, List<Integer>> wanted;
-        private final long bytes;
-        private final ProgressLine progress;
-        private long lookedNanos = System.nanoTime();
-
-        Copies(SortedMap<TopicPartition, List<Integer>> wanted) {
-            this.wanted = wanted;
-            this.bytes = terminal.errIsPerson() ? bytes(true) : 0;
-            this.progress = new ProgressLine(terminal, bytes);
-        }
-
-        /// @param isAll whether the largest replica counts for each that is wanted, or what each has
-        private long bytes(boolean isAll) {
-            long sum = 0;
-            for (var each : ReplicaCensus.sizes(cluster.admin(), wanted.keySet()).entrySet()) {
-                long most = each.getValue().values().stream().mapToLong(Long::longValue).max().orElse(0);
-                for (int broker : wanted.get(each.getKey())) {
-                    sum += isAll ? most : each.getValue().getOrDefault(broker, 0L);
-                }
-            }
-            return sum;
-        }
-
-        void look() {
-            if (bytes == 0 || System.nanoTime() - lookedNanos < LOOK_NANOS) return;
-            lookedNanos = System.nanoTime();
-            progress.at(bytes(false));
-        }
-
-        void makeRoom() {
-            progress.clear();
-        }
-
-        @Override
-        public void close() {
-            progress.clear();
-        }
+    private int count(End end) {
+        return (int) moves.ended().stream().filter(each -> each.end() == end).count();
     }
 }

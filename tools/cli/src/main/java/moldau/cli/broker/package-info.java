@@ -1,3 +1,3 @@
 /// `moldau broker` and `moldau balance`: which brokers hold and lead what, and changing that. Read
-/// [moldau.cli.broker.Plan] first.
+/// [moldau.cli.broker.Moving] first.
 package moldau.cli.broker;

@@ -34,6 +34,8 @@ enum Extension {
             stay in their topic."""),
     HTTP("Web console, Prometheus metrics, health checks and warnings", """
             Apache Kafka serves none of them. Probes and scrapers need another target, such as a JMX exporter."""),
+    BALANCER("Automatic balancing and healing", """
+            Apache Kafka moves no replica by itself, and does not replace the replicas of a lost broker."""),
     PLUG_INS("Directory of plug-ins", """
             Apache Kafka loads plug-ins only from its class path, and does not start if one is missing there."""),
     OTHER_SETTINGS("Other settings of Moldau", """
@@ -68,6 +70,7 @@ enum Extension {
             case "moldau.share.retry.backoff.ms" -> RETRY_BACKOFF.unless(value, "0");
             case "moldau.share.order.by.key" -> ORDER_BY_KEY.unless(value, "false");
             case "moldau.share.ttl.ms" -> TIME_TO_LIVE.unless(value, "-1");
+            case "moldau.balance" -> "act".equals(value) ? BALANCER : null;
             case "moldau.plugins" -> PLUG_INS.unless(value, "");
             case "moldau.registry.listeners" -> SCHEMA_REGISTRY.unless(value, "");
             case "moldau.http.listeners", "moldau.metrics.listeners", "moldau.warnings.url", "moldau.warnings.topic" ->

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import moldau.base.fault.DiskFault;
+import moldau.broker.config.BalanceSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
@@ -127,13 +128,20 @@ public record NewNode(
     /// @param more settings that beat those of every new node
     /// @param users who can log in from the start
     public void found(Map<String, String> more, List<UserScramCredentialRecord> users) {
-        NodeStorage storage = write(more);
+        NodeStorage storage = write(ofFounder(more));
         format(storage, randomId(), storage.standalone(), users);
     }
 
     /// Makes one of several nodes that found a cluster together.
     void foundWith(String clusterId, VoterSet voters) {
-        format(write(Map.of()), clusterId, new Format.Quorum.Initial(voters), List.of());
+        format(write(ofFounder(Map.of())), clusterId, new Format.Quorum.Initial(voters), List.of());
+    }
+
+    /// A new cluster balances itself. A node that joins later copies the mode from a running broker.
+    private static Map<String, String> ofFounder(Map<String, String> more) {
+        var settings = new TreeMap<>(more);
+        settings.putIfAbsent(BalanceSettings.MOLDAU_BALANCE.key(), "act");
+        return settings;
     }
 
     /// Makes a node of a cluster that is there.

@@ -1,8 +1,6 @@
 package moldau.cli.quorum;
 
 import java.util.List;
-import java.util.Optional;
-import moldau.broker.config.QuorumSettings;
 import moldau.cli.local.NewVoter;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -12,19 +10,14 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeQuorumResponse;
 
 /// `moldau quorum status|join|leave`.
 public final class QuorumCommand {
-    private static final String AUTO_JOIN = QuorumSettings.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE.key();
-    /// A controller looks at its place among the voters every `controller.quorum.request.timeout.ms`, two seconds.
-    private static final long COMEBACK_MS_MAX = 3_000;
     /// An election takes a few seconds. A longer wait would only delay the news that there is no majority.
     private static final String STATUS_TIMEOUT_MS = "10000";
 
@@ -64,7 +57,7 @@ public final class QuorumCommand {
     }
 
     /// A broker describes the cluster by itself, but forwards the request for the quorum to the active controller.
-    private static Quorum.Status describe(ClusterClients cluster) {
+    static Quorum.Status describe(ClusterClients cluster) {
         cluster.admin().describeCluster();
         try {
             return cluster.admin().quorum().describe();
@@ -130,67 +123,17 @@ public final class QuorumCommand {
     }
 
     private static int leave(Terminal terminal, Arguments given, ClusterClients cluster, int node) {
-        Quorum.Status now = describe(cluster);
-        var voters = now.partition().currentVoters();
-        DescribeQuorumResponse.ReplicaState leaving = null;
-        for (var each : voters) if (each.replicaId() == node) leaving = each;
-        if (leaving == null) {
-            throw Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "node " + node + " is not a voter")
-                    .hint("list them", "moldau quorum status");
-        }
-        VoterRoll roll = VoterRoll.of(now);
-        VoterRoll then = roll.without(node);
-        if (then.spare() < 0) {
-            throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "without controller " + node + " the quorum would have"
-                    + " no majority: " + (then.voters() == 0 ? "it is the only voter" : then.silence()))
-                    .hint("list the voters", "moldau quorum status");
-        }
-        boolean isAlive = !roll.silent().contains(node);
-        Optional<Boolean> autoJoin = isAlive ? autoJoin(cluster, node) : Optional.empty();
-        if (autoJoin.orElse(false)) throw joinsByItself(node, "would rejoin immediately");
-        String plan = "Controller " + node + " will stop being a voter. Of the remaining " + then.voters() + ", "
-                + then.outlook();
+        VoterDeparture departure = VoterDeparture.of(cluster, node).orElseThrow(() ->
+                Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "node " + node + " is not a voter")
+                        .hint("list them", "moldau quorum status"));
+        String plan = departure.plan();
         if (given.has("--dry-run")) {
             terminal.out().println(plan);
             return Exit.OK;
         }
         if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-        cluster.admin().quorum().remove(node, leaving.replicaDirectoryId());
-        boolean mayComeBack = isAlive && autoJoin.isEmpty();
-        if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "rejoined immediately");
+        departure.carryOut();
         terminal.out().println("controller " + node + " has left the quorum");
         return Exit.OK;
-    }
-
-    /// Whether a node asks to be a voter whenever it is none; empty if it cannot be asked, as one that is no broker.
-    private static Optional<Boolean> autoJoin(ClusterClients cluster, int node) {
-        try {
-            return cluster.admin().configs(Admin.BROKER, Integer.toString(node), List.of(AUTO_JOIN)).stream()
-                    .findFirst().map(each -> Boolean.parseBoolean(each.value()));
-        } catch (Refused | Unreachable e) {
-            return Optional.empty();
-        }
-    }
-
-    private static boolean comesBack(ClusterClients cluster, int node) {
-        Links links = cluster.admin().links();
-        long deadlineMs = links.nowMs() + COMEBACK_MS_MAX;
-        while (links.nowMs() < deadlineMs && links.pause()) {
-            try {
-                var voters = cluster.admin().quorum().describe().partition().currentVoters();
-                if (voters.stream().anyMatch(each -> each.replicaId() == node)) return true;
-            } catch (Refused electing) {
-                // Where the leader has left, the others are choosing the next.
-                continue;
-            }
-        }
-        return false;
-    }
-
-    private static Failure joinsByItself(int node, String what) {
-        return Failure.of(Exit.FAILED, "M-2034 JOINS_BY_ITSELF",
-                "controller " + node + " " + what + ", because it has " + AUTO_JOIN + "=true")
-                .hint("first", "stop it, and remove that setting from its configuration file")
-                .hint("then", "moldau quorum leave " + node);
     }
 }

@@ -1,0 +1,311 @@
+package moldau.console.balance;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import moldau.client.TopicPartition;
+import moldau.console.balance.MoveThrottles.Mark;
+import moldau.console.plan.BalancePolicy;
+import moldau.console.plan.ClusterLayout;
+import moldau.console.plan.ClusterLayout.Partition;
+import moldau.console.plan.PlannedMove;
+import moldau.console.plan.Planner;
+
+/// Carries out moves, a few for each broker at a time and under a throttle. It does no I/O: each survey of the cluster
+/// yields orders. Any order may be lost, because the next survey shows what is still to do.
+public final class MoveRunner {
+    /// How long the surveyed broker may take to learn of a change that the controller has made.
+    static final long GRACE_MS = 10_000;
+    /// A move is cancelled when its target has been away or full for this long. A restart takes less.
+    private static final long TARGET_FAILED_MS = 120_000;
+    /// Many elections at once show as latency, because every client has to fetch metadata.
+    private static final int ELECTIONS_MAX = 100;
+    /// This many copies of small partitions count as one move.
+    private static final int SMALL_PER_MOVE = 10;
+    private static final long SMALL_BYTES = 1 << 20;
+    private static final int BOOST_MAX = 16;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /// How a move has ended.
+    public enum End {
+        DONE,
+        /// The cluster has changed since the plan was made, so the move did not start.
+        SKIPPED,
+        /// The cluster refused the move, or its target failed.
+        FAILED,
+        /// Somebody else has cancelled or replaced the reassignment.
+        OVERRULED
+    }
+
+    /// @param why null unless the move has failed
+    public record Ended(PlannedMove move, End end, String why) {}
+
+    private static final class Started {
+        final PlannedMove move;
+        boolean wasSeenRunning;
+        long idleSinceMs = NEVER;
+        long targetFailedMs = NEVER;
+        /// Why the move is given up; null while it is not.
+        String failure;
+
+        Started(PlannedMove move) {
+            this.move = move;
+        }
+    }
+
+    private final boolean isCommand;
+    private final MoveThrottles throttles;
+    private final CopyProgress progress = new CopyProgress();
+    private final Map<TopicPartition, Started> started = new TreeMap<>();
+    /// Since when the marked partitions of other processes have not been moving.
+    private final Map<TopicPartition, Long> idleMarks = new HashMap<>();
+    private final List<Ended> ended = new ArrayList<>();
+    private List<PlannedMove> waiting = List.of();
+    private int boost = 1;
+
+    /// @param isCommand false for the balancer, which also continues the moves of its predecessor
+    public MoveRunner(boolean isCommand) {
+        this.isCommand = isCommand;
+        this.throttles = new MoveThrottles(isCommand);
+    }
+
+    /// Replaces the moves that have not started.
+    public void queue(List<PlannedMove> moves) {
+        waiting = moves;
+    }
+
+    public List<PlannedMove> waiting() {
+        return waiting;
+    }
+
+    public List<PlannedMove> running() {
+        return started.values().stream().map(each -> each.move).toList();
+    }
+
+    Set<TopicPartition> runningPartitions() {
+        return started.keySet();
+    }
+
+    public boolean isIdle() {
+        return waiting.isEmpty() && started.isEmpty();
+    }
+
+    List<TopicPartition> stalled(long nowMs) {
+        return progress.stalled(nowMs);
+    }
+
+    /// Returns the moves that have ended since the last call.
+    public List<Ended> takeEnded() {
+        List<Ended> taken = List.copyOf(ended);
+        ended.clear();
+        return taken;
+    }
+
+    /// Reports that the cluster has refused to start a move.
+    public void refused(TopicPartition partition, String why) {
+        if (started.get(partition) instanceof Started it) it.failure = why;
+    }
+
+    /// Takes over the moves that a balancer on another broker, or in an earlier process, has started.
+    ///
+    /// @return the moves that were new
+    List<PlannedMove> adopt(ClusterLayout layout) {
+        var adopted = new ArrayList<PlannedMove>();
+        MoveThrottles.marks(layout).forEach((name, mark) -> {
+            Partition it = layout.partition(name);
+            if (mark.isOfCommand() || started.containsKey(name) || it == null || it.reassigning() == null
+                    || !MoveThrottles.covers(layout, it)) {
+                return;
+            }
+            adopted.add(new PlannedMove(name, it.reassigning().from(), it.reassigning().to(), mark.reason(),
+                    it.bytes(), null));
+            started.put(name, new Started(adopted.getLast()));
+        });
+        return adopted;
+    }
+
+    /// @param traffic the bytes per second that are written to a partition
+    public MoveOrders step(
+            ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic, long nowMs) {
+        MoveOrders orders = MoveOrders.empty();
+        Map<TopicPartition, Mark> marks = MoveThrottles.marks(layout);
+        var over = new TreeSet<TopicPartition>();
+        for (Started each : List.copyOf(started.values())) {
+            End end = follow(each, layout, nowMs, orders);
+            if (end == null) continue;
+            started.remove(each.move.partition());
+            over.add(each.move.partition());
+            ended.add(new Ended(each.move, end, end == End.FAILED ? each.failure : null));
+            if (end == End.OVERRULED) waiting = List.of();
+        }
+        over.addAll(abandoned(layout, marks.keySet(), nowMs));
+        start(layout, policy, traffic, orders);
+        // The mark of an earlier move must not outlive the new one's.
+        for (PlannedMove each : orders.start()) over.add(each.partition());
+        over.retainAll(marks.keySet());
+        throttles.release(layout, over,
+                started.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()), orders);
+        throttles.throttle(layout, orders.start(), orders);
+        marks.keySet().removeAll(over);
+        setRate(layout, policy, traffic, marks, nowMs, orders);
+        return orders;
+    }
+
+    /// Returns null while the move goes on.
+    private End follow(Started it, ClusterLayout layout, long nowMs, MoveOrders orders) {
+        PlannedMove move = it.move;
+        Partition now = layout.partition(move.partition());
+        if (now == null) return End.SKIPPED;
+        if (move.inside() == null ? now.reassigning() != null : now.changesDisk()) {
+            it.idleSinceMs = NEVER;
+            it.wasSeenRunning = true;
+            if (move.inside() != null) return null;
+            if (!now.reassigning().to().equals(move.to())) return End.OVERRULED;
+            if (hasTargetFailed(it, now, layout, nowMs)) orders.cancel().add(move.partition());
+            return null;
+        }
+        it.idleSinceMs = Math.min(it.idleSinceMs, nowMs);
+        boolean isLate = nowMs - it.idleSinceMs >= GRACE_MS;
+        if (isInPlace(move, now, layout)) {
+            int preferred = move.to().getFirst();
+            if (move.inside() != null || now.leader() == preferred || !now.inSync().contains(preferred) || isLate) {
+                return End.DONE;
+            }
+            orders.elect().add(move.partition());
+            return null;
+        }
+        if (it.failure == null && !isLate) return null;
+        if (it.failure == null && it.wasSeenRunning && move.inside() == null) return End.OVERRULED;
+        if (it.failure == null) it.failure = "the cluster did not carry out the move";
+        return End.FAILED;
+    }
+
+    private static boolean isInPlace(PlannedMove move, Partition now, ClusterLayout layout) {
+        if (move.inside() == null) return now.replicas().equals(move.to());
+        return now.storedOn(move.inside().broker()) instanceof ClusterLayout.Stored stored
+                && layout.brokers().get(stored.broker()).disks().get(stored.disk()).path()
+                        .equals(move.inside().directory());
+    }
+
+    private static boolean hasTargetFailed(Started it, Partition now, ClusterLayout layout, long nowMs) {
+        String failure = null;
+        for (int id : it.move.adding()) {
+            ClusterLayout.Broker target = layout.brokers().get(id);
+            if (target.isAway() || now.offline().contains(id)) {
+                failure = "the new replica on broker " + id + " is offline";
+            } else if (now.storedOn(id) instanceof ClusterLayout.Stored stored
+                    && target.disks().get(stored.disk()).isFull()) {
+                failure = "the disk of broker " + id + " is full";
+            }
+        }
+        it.targetFailedMs = failure == null ? NEVER : Math.min(it.targetFailedMs, nowMs);
+        if (failure == null || nowMs - it.targetFailedMs < TARGET_FAILED_MS) return false;
+        it.failure = failure;
+        return true;
+    }
+
+    /// The throttles that another process has left behind. That process may also be about to start its move, so a
+    /// throttle counts as left behind only after a while.
+    private List<TopicPartition> abandoned(ClusterLayout layout, Set<TopicPartition> marked, long nowMs) {
+        var idle = new HashSet<>(marked);
+        idle.removeIf(each -> started.containsKey(each) || isReassigning(layout, each));
+        idleMarks.keySet().retainAll(idle);
+        return idle.stream().filter(each -> nowMs - idleMarks.computeIfAbsent(each, _ -> nowMs) >= GRACE_MS).toList();
+    }
+
+    private static boolean isReassigning(ClusterLayout layout, TopicPartition name) {
+        return layout.partition(name) instanceof Partition it && it.reassigning() != null;
+    }
+
+    private void start(
+            ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic, MoveOrders orders) {
+        if (waiting.isEmpty()) return;
+        Planner check = (isCommand ? Planner.forCommand(layout, policy, traffic)
+                : Planner.forBalancer(layout, policy, traffic)).without(started.keySet());
+        var busy = new HashMap<Integer, Integer>();
+        for (Started each : started.values()) occupy(each.move, layout, busy);
+        int capacity = policy.movesPerBroker() * SMALL_PER_MOVE;
+        int elections = 0;
+        var left = new ArrayList<PlannedMove>();
+        for (PlannedMove each : waiting) {
+            boolean hasTurn = each.copies() == 0 ? elections < ELECTIONS_MAX
+                    : involved(each, layout).stream().allMatch(id -> busy.getOrDefault(id, 0) + cost(each) <= capacity);
+            if (!hasTurn) {
+                left.add(each);
+            } else if (!check.admit(each)) {
+                ended.add(new Ended(each, End.SKIPPED, null));
+            } else {
+                started.put(each.partition(), new Started(each));
+                orders.start().add(each);
+                occupy(each, layout, busy);
+                if (each.copies() > 0) continue;
+                orders.elect().add(each.partition());
+                elections++;
+            }
+        }
+        waiting = left;
+    }
+
+    private static void occupy(PlannedMove move, ClusterLayout layout, Map<Integer, Integer> busy) {
+        if (move.copies() > 0) for (int id : involved(move, layout)) busy.merge(id, cost(move), Integer::sum);
+    }
+
+    private static int cost(PlannedMove move) {
+        return move.bytes() >= 0 && move.bytes() < SMALL_BYTES ? 1 : SMALL_PER_MOVE;
+    }
+
+    /// The brokers that send or receive the copies.
+    static List<Integer> involved(PlannedMove move, ClusterLayout layout) {
+        if (move.inside() != null) return List.of(move.inside().broker());
+        var brokers = new ArrayList<>(move.adding());
+        if (layout.partition(move.partition()) instanceof Partition it && !brokers.contains(it.leader())) {
+            brokers.add(it.leader());
+        }
+        return brokers;
+    }
+
+    /// @param marks those that stay after this step
+    private void setRate(ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic,
+            Map<TopicPartition, Mark> marks, long nowMs, MoveOrders orders) {
+        List<PlannedMove> copying = running().stream().filter(each -> each.copies() > 0).toList();
+        var moving = new HashSet<>(started.keySet());
+        moving.addAll(marks.keySet());
+        moving.removeIf(each -> !isReassigning(layout, each));
+        boolean isTooSlow = progress.see(layout, moving, nowMs);
+        boost = moving.isEmpty() ? 1 : isTooSlow ? Math.min(BOOST_MAX, 2 * boost) : boost;
+        boolean isOfCommand = marks.values().stream().anyMatch(Mark::isOfCommand);
+        long rate = MoveThrottles.rate(layout);
+        if (!copying.isEmpty() && (isCommand || !isOfCommand || rate == 0)) {
+            throttles.limit(layout, policy.bytesPerSecond() * boost + written(copying, layout, traffic), orders);
+        } else if (isTooSlow && !isCommand && rate > 0 && rate < BOOST_MAX * policy.bytesPerSecond()) {
+            // The command that has set this rate may have ended.
+            throttles.limit(layout, 2 * rate, orders);
+        } else if (copying.isEmpty() && marks.isEmpty()
+                && layout.partitions().stream().noneMatch(Partition::changesDisk)) {
+            throttles.unlimit(layout, orders);
+        }
+    }
+
+    /// The most that one broker sends or fetches to keep the moving partitions up to date. It counts against the
+    /// throttle, also for replicas that are in sync, so a move under a lower throttle would never end.
+    private static long written(
+            Collection<PlannedMove> moves, ClusterLayout layout, ToLongFunction<TopicPartition> traffic) {
+        var byBroker = new HashMap<Integer, Long>();
+        for (PlannedMove each : moves) {
+            long followers = each.from().size() - 1 + each.copies();
+            for (int id : involved(each, layout)) {
+                byBroker.merge(id, traffic.applyAsLong(each.partition()) * (each.from().contains(id) ? followers : 1),
+                        Long::sum);
+            }
+        }
+        return byBroker.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+}

@@ -1,0 +1,80 @@
+package moldau.console.plan;
+
+import java.util.List;
+import moldau.console.plan.ClusterLayout.Disk;
+
+/// A broker in a [PlacementDraft], with running totals of what it will hold.
+final class DraftBroker {
+    final ClusterLayout.Broker source;
+    final int id;
+    /// The position among the brokers of the draft.
+    final int index;
+    /// Brokers in the same rack have the same number.
+    final int rack;
+    final boolean isAssignable;
+    /// Whether the broker may get new replicas and leaderships.
+    boolean takesReplicas;
+
+    int replicas;
+    int leads;
+    long bytes;
+    long traffic;
+
+    /// For each disk, the bytes that will arrive, the bytes that will leave, and the number of replicas.
+    final long[] arriving;
+    final long[] leaving;
+    final int[] held;
+    private final Disk[] disks;
+
+    DraftBroker(ClusterLayout.Broker source, int index, int rack) {
+        this.source = source;
+        this.id = source.id();
+        this.index = index;
+        this.rack = rack;
+        this.isAssignable = source.isAssignable();
+        List<Disk> known = source.disks();
+        this.disks = known.isEmpty() ? new Disk[] {new Disk("", ClusterLayout.UNKNOWN, ClusterLayout.UNKNOWN,
+                false, false)} : known.toArray(Disk[]::new);
+        this.arriving = new long[disks.length];
+        this.leaving = new long[disks.length];
+        this.held = new int[disks.length];
+        this.takesReplicas = source.presence() == ClusterLayout.Presence.UP && nextDisk() >= 0;
+    }
+
+    int diskCount() {
+        return disks.length;
+    }
+
+    Disk disk(int disk) {
+        return disks[disk];
+    }
+
+    boolean isUsable(int disk) {
+        return !disks[disk].isCordoned() && !disks[disk].isOffline();
+    }
+
+    /// The disk on which the broker will create its next replica, or -1. Moldau and Apache Kafka both choose the log
+    /// directory with the fewest replicas.
+    int nextDisk() {
+        int next = -1;
+        for (int i = 0; i < disks.length; i++) if (isUsable(i) && (next < 0 || held[i] < held[next])) next = i;
+        return next;
+    }
+
+    /// The share of a disk that is in use if `more` bytes arrive too, or 0 if the size of the disk is not known.
+    /// Replicas that will leave still count, so that the moves of a plan are safe in any order.
+    double peakUse(int disk, long more) {
+        Disk it = disks[disk];
+        if (it.totalBytes() <= 0) return 0;
+        return (double) (it.totalBytes() - it.freeBytes() + arriving[disk] + more) / it.totalBytes();
+    }
+
+    /// The share of a disk that is in use when all moves have ended.
+    double finalUse(int disk) {
+        return peakUse(disk, -leaving[disk]);
+    }
+
+    BalancePlan.Share share() {
+        return new BalancePlan.Share(replicas, leads, bytes, traffic);
+    }
+}

@@ -1,0 +1,256 @@
+package moldau.cli.broker;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import moldau.cli.options.Arguments;
+import moldau.cli.quorum.VoterDeparture;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.console.balance.CommandedMoves;
+import moldau.console.plan.BalancePlan;
+import moldau.console.plan.ClusterLayout;
+import moldau.console.plan.ClusterLayout.Presence;
+import moldau.console.plan.Obstacle;
+
+/// `moldau broker drain` and `moldau broker remove`. Both can be interrupted and run again.
+final class Decommission {
+    private static final String FEWER_RACKS = "--allow-fewer-racks";
+    /// A broker that was killed a moment ago is fenced when its session ends, by default after nine seconds.
+    private static final int FENCING_SECONDS_MAX = 20;
+    /// How often a drain is planned again for partitions that have changed or were created meanwhile.
+    private static final int PLANS_MAX = 10;
+    private static final long PAUSE_MS = 1_000;
+
+    private final Terminal terminal;
+    private final PrintStream out;
+    private final Arguments given;
+    private final ClusterClients cluster;
+    private final Moving moving;
+    private final CommandedMoves moves;
+    private final int broker;
+
+    private Decommission(Terminal terminal, Arguments given, ClusterClients cluster, int broker, long throttle) {
+        this.terminal = terminal;
+        this.out = terminal.out();
+        this.given = given;
+        this.cluster = cluster;
+        this.moving = new Moving(terminal, cluster, throttle);
+        this.moves = moving.moves();
+        this.broker = broker;
+    }
+
+    static int drain(Terminal terminal, List<String> words) {
+        return run(terminal, words, "drain", Decommission::drain);
+    }
+
+    static int remove(Terminal terminal, List<String> words) {
+        return run(terminal, words, "remove", Decommission::remove);
+    }
+
+    private static int run(Terminal terminal, List<String> words, String verb, ToIntFunction<Decommission> work) {
+        Arguments given = Session.read(terminal,
+                Moving.withThrottle(Session.grammar("moldau broker " + verb + " BROKER [--dry-run | --yes]"))
+                        .flag(FEWER_RACKS, "go on even if partitions will be in fewer racks")
+                        .flag("--dry-run", "show the plan and change nothing")
+                        .flag("-y,--yes", "do not ask for confirmation"), words);
+        if (given == null) return Exit.OK;
+        String word = given.onlyWord("the id of a broker");
+        if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not a broker id");
+        long throttle = Moving.throttle(given);
+        return Session.run(terminal, given, null, cluster -> work.applyAsInt(
+                new Decommission(terminal, given, cluster, Integer.parseInt(word), throttle)));
+    }
+
+    private int drain() {
+        if (!moves.layout().brokers().containsKey(broker)) throw unknown();
+        BalancePlan plan = showPlan();
+        int stays = plan.blockedBy(Obstacle.NO_BROKER).size();
+        if (stays > 0) {
+            out.println(stays + " replicas stay on broker " + broker
+                    + " because no other broker can take them; it will not lead them");
+            if (!isRunning()) out.println("  to restore these replicas, add a broker and run this command again");
+        }
+        refuseIfBlocked(plan, List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.UNASSIGNABLE));
+        refuseFewerRacks(plan);
+        if (!given.has("--dry-run")) {
+            boolean changes = !plan.moves().isEmpty() || !plan.blockedBy(Obstacle.REASSIGNING).isEmpty();
+            if (changes && !Session.isConfirmed(terminal, given, "This will drain broker " + broker)) {
+                return Exit.FAILED;
+            }
+            if (isRunning()) moves.listAsDrained(broker);
+            plan = empty(plan);
+        }
+        refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER, Obstacle.NO_ROOM));
+        if (!isRunning() && stays == 0 && !given.has("--dry-run")) {
+            out.println("to remove the broker permanently: bin/kafka-cluster.sh unregister --id " + broker
+                    + " --bootstrap-server " + cluster.address() + "; if it is a voter, also: moldau quorum leave "
+                    + broker);
+            out.println("or, in one step: moldau broker remove " + broker);
+        }
+        return Exit.OK;
+    }
+
+    private int remove() {
+        awaitFencingIfSilent();
+        Optional<VoterDeparture> voter = VoterDeparture.of(cluster, broker);
+        if (!moves.layout().brokers().containsKey(broker)) throw unknown();
+        if (moves.layout().brokers().values().stream().allMatch(each -> each.id() == broker || each.isAway())) {
+            throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " is the only running broker");
+        }
+        BalancePlan plan = showPlan();
+        refuseUnlessAllCanMove(plan);
+        refuseFewerRacks(plan);
+        boolean leavesQuorum = voter.isPresent() && !voter.get().isQuorumStatic();
+        if (leavesQuorum) out.println(voter.get().plan());
+        else if (voter.isPresent()) {
+            terminal.err().println("warning node " + broker + " stays a voter, because controller.quorum.voters lists"
+                    + " it; without it, the quorum survives one failure less");
+        }
+        if (given.has("--dry-run")) return Exit.OK;
+        if (!Session.isConfirmed(terminal, given, "This will remove broker " + broker + " from the cluster")) {
+            return Exit.FAILED;
+        }
+        moves.setRemoving(broker, true);
+        try {
+            refuseUnlessAllCanMove(empty(plan));
+            if (leavesQuorum) leaveQuorum();
+        } catch (Failure | Refused e) {
+            moves.survey();
+            moves.setRemoving(broker, false);
+            throw e;
+        }
+        if (isRunning()) {
+            out.println("broker " + broker + " is empty and gets no new replicas: stop it now");
+            out.println("  " + (moves.layout().brokerSettings().isEmpty()
+                    ? "then run this command again to unregister it"
+                    : "it is then unregistered automatically, or at once if you run this command again"));
+        } else {
+            moves.unregister(broker);
+            out.println("broker " + broker + " is unregistered");
+        }
+        return Exit.OK;
+    }
+
+    /// The drain may have taken hours, so the majority is checked again.
+    private void leaveQuorum() {
+        VoterDeparture.of(cluster, broker).ifPresent(voter -> {
+            voter.plan();
+            voter.carryOut();
+            out.println("controller " + broker + " has left the quorum");
+        });
+    }
+
+    private void awaitFencingIfSilent() {
+        for (int i = 0; i < FENCING_SECONDS_MAX && presence() == Presence.SILENT; i++) {
+            moves.pause(PAUSE_MS);
+            moves.survey();
+        }
+    }
+
+    private Presence presence() {
+        return moves.layout().brokers().get(broker) instanceof ClusterLayout.Broker it ? it.presence()
+                : Presence.UNREGISTERED;
+    }
+
+    private boolean isRunning() {
+        return presence() == Presence.UP || presence() == Presence.SILENT;
+    }
+
+    private BalancePlan showPlan() {
+        if (!isRunning()) {
+            out.println("broker " + broker + " is not running: its partitions are copied from other replicas");
+        }
+        BalancePlan plan = moves.planner().drain(broker).plan();
+        moving.show(plan);
+        return plan;
+    }
+
+    /// Moves replicas until none is left that can move, and waits for reassignments that others have started.
+    ///
+    /// @return the last plan, which has no moves
+    private BalancePlan empty(BalancePlan first) {
+        BalancePlan plan = first;
+        boolean hasSaidWhy = false;
+        for (int plans = 0; !plan.moves().isEmpty() || !reassigning().isEmpty();) {
+            if (!plan.moves().isEmpty()) {
+                if (++plans > PLANS_MAX) {
+                    throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", plan.moves().getFirst().partition()
+                            + " is still on broker " + broker + " after " + PLANS_MAX + " attempts");
+                }
+                refuseFewerRacks(plan);
+                moving.run(plan);
+            } else {
+                if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
+                out.flush();
+                hasSaidWhy = true;
+                moves.pause(PAUSE_MS);
+            }
+            moves.survey();
+            plan = moves.planner().drain(broker).plan();
+        }
+        return plan;
+    }
+
+    /// The reassignments that can end: one that adds a replica on a lost broker would be waited for in vain.
+    private List<TopicPartition> reassigning() {
+        ClusterLayout layout = moves.layout();
+        return layout.heldBy(broker).stream().filter(each -> each.leader() >= 0 && (each.changesDisk()
+                || each.reassigning() != null
+                && each.reassigning().adding().stream().noneMatch(id -> layout.brokers().get(id).isAway())))
+                .map(ClusterLayout.Partition::name).toList();
+    }
+
+    private void refuseUnlessAllCanMove(BalancePlan plan) {
+        refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER, Obstacle.NO_BROKER, Obstacle.NO_ROOM,
+                Obstacle.NO_REMOTE_STORAGE, Obstacle.UNASSIGNABLE));
+        if (!reassigning().containsAll(plan.blockedBy(Obstacle.REASSIGNING))) {
+            refuseIfBlocked(plan, List.of(Obstacle.REASSIGNING));
+        }
+    }
+
+    private void refuseIfBlocked(BalancePlan plan, List<Obstacle> obstacles) {
+        for (Obstacle obstacle : obstacles) {
+            List<TopicPartition> blocked = plan.blockedBy(obstacle);
+            if (blocked.isEmpty()) continue;
+            if (obstacle == Obstacle.NO_LEADER) throw leaderless(blocked);
+            throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", blocked.size() + " partitions, such as "
+                    + blocked.getFirst() + ", cannot leave broker " + broker + ", because " + obstacle.words())
+                    .hint("first", switch (obstacle) {
+                        case NO_ROOM -> "add a broker, free disk space, or raise moldau.balance.disk.percent";
+                        case NO_REMOTE_STORAGE -> "give another broker the settings for remote storage";
+                        case UNASSIGNABLE -> "drain that broker, or remove its cordoned.log.dirs";
+                        case REASSIGNING -> "cancel the reassignment, which waits for a broker that is not running";
+                        default -> "add a broker, or lower the replication factor";
+                    });
+        }
+    }
+
+    private void refuseFewerRacks(BalancePlan plan) {
+        if (plan.fewerRacks().isEmpty() || given.has(FEWER_RACKS)) return;
+        throw Failure.of(Exit.FAILED, "M-2038 TOO_FEW_RACKS", "without broker " + broker + ", "
+                + plan.fewerRacks().size() + " partitions, such as " + plan.fewerRacks().getFirst()
+                + ", would be in fewer racks")
+                .hint("first", "add a broker with enough disk space to the rack of broker " + broker)
+                .hint("or accept it", "add " + FEWER_RACKS);
+    }
+
+    private Failure unknown() {
+        return Failure.of(Exit.NOT_FOUND, "M-2019 NO_SUCH_NODE", "broker " + broker + " is not in the cluster")
+                .hint("list them", "moldau broker ls");
+    }
+
+    private Failure leaderless(List<TopicPartition> partitions) {
+        return Failure.of(Exit.FAILED, "M-2033 NO_COPY", partitions.size() + " partitions of broker " + broker
+                + " have no leader to copy from, such as " + partitions.getFirst())
+                .hint("to keep their records", "start a broker that was in sync, and run this command again")
+                .hint("to accept data loss", "bin/kafka-leader-election.sh --election-type unclean")
+                .hint("to delete them", "moldau topic delete " + partitions.getFirst().topic());
+    }
+}

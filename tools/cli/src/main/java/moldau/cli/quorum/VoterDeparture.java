@@ -1,0 +1,102 @@
+package moldau.cli.quorum;
+
+import java.util.List;
+import java.util.Optional;
+import moldau.broker.config.QuorumSettings;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.client.Admin;
+import moldau.client.Quorum;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.message.DescribeQuorumResponse;
+
+/// A controller that is to stop being a voter, for `moldau quorum leave` and `moldau broker remove`.
+public final class VoterDeparture {
+    private static final String AUTO_JOIN = QuorumSettings.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE.key();
+    /// A controller looks at its place among the voters every `controller.quorum.request.timeout.ms`, two seconds.
+    private static final long COMEBACK_MS_MAX = 3_000;
+
+    private final ClusterClients cluster;
+    private final DescribeQuorumResponse.ReplicaState voter;
+    private final VoterRoll roll;
+    private final int node;
+    private boolean mayComeBack;
+
+    private VoterDeparture(ClusterClients cluster, DescribeQuorumResponse.ReplicaState voter, VoterRoll roll) {
+        this.cluster = cluster;
+        this.voter = voter;
+        this.roll = roll;
+        this.node = voter.replicaId();
+    }
+
+    /// Returns nothing if the node is not a voter.
+    public static Optional<VoterDeparture> of(ClusterClients cluster, int node) {
+        Quorum.Status now = QuorumCommand.describe(cluster);
+        return now.partition().currentVoters().stream().filter(each -> each.replicaId() == node).findFirst()
+                .map(each -> new VoterDeparture(cluster, each, VoterRoll.of(now)));
+    }
+
+    /// Whether the voters are fixed by `controller.quorum.voters`.
+    public boolean isQuorumStatic() {
+        return voter.replicaDirectoryId().isZero();
+    }
+
+    /// Says what will happen.
+    ///
+    /// @throws Failure if the quorum would lose its majority, or the controller would join again
+    public String plan() {
+        VoterRoll then = roll.without(node);
+        if (then.spare() < 0) {
+            throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "without controller " + node + " the quorum would have"
+                    + " no majority: " + (then.voters() == 0 ? "it is the only voter" : then.silence()))
+                    .hint("list the voters", "moldau quorum status");
+        }
+        boolean isAlive = !roll.silent().contains(node);
+        Optional<Boolean> autoJoin = isAlive ? autoJoin(cluster, node) : Optional.empty();
+        if (autoJoin.orElse(false)) throw joinsByItself(node, "would rejoin immediately");
+        mayComeBack = isAlive && autoJoin.isEmpty();
+        return "Controller " + node + " will stop being a voter. Of the remaining " + then.voters() + ", "
+                + then.outlook();
+    }
+
+    /// Call [#plan] first.
+    public void carryOut() {
+        cluster.admin().quorum().remove(node, voter.replicaDirectoryId());
+        if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "rejoined immediately");
+    }
+
+    /// Whether a node asks to be a voter whenever it is none; empty if it cannot be asked, as one that is no broker.
+    private static Optional<Boolean> autoJoin(ClusterClients cluster, int node) {
+        try {
+            return cluster.admin().configs(Admin.BROKER, Integer.toString(node), List.of(AUTO_JOIN)).stream()
+                    .findFirst().map(each -> Boolean.parseBoolean(each.value()));
+        } catch (Refused | Unreachable e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean comesBack(ClusterClients cluster, int node) {
+        Links links = cluster.admin().links();
+        long deadlineMs = links.nowMs() + COMEBACK_MS_MAX;
+        while (links.nowMs() < deadlineMs && links.pause()) {
+            try {
+                var voters = cluster.admin().quorum().describe().partition().currentVoters();
+                if (voters.stream().anyMatch(each -> each.replicaId() == node)) return true;
+            } catch (Refused electing) {
+                // Where the leader has left, the others are choosing the next.
+                continue;
+            }
+        }
+        return false;
+    }
+
+    private static Failure joinsByItself(int node, String what) {
+        return Failure.of(Exit.FAILED, "M-2034 JOINS_BY_ITSELF",
+                "controller " + node + " " + what + ", because it has " + AUTO_JOIN + "=true")
+                .hint("first", "stop it, and remove that setting from its configuration file")
+                .hint("then", "moldau quorum leave " + node);
+    }
+}
