@@ -82,6 +82,16 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Share group {{ $labels.subject }} holds back due records. The node's log says why."}
+      - alert: MirrorStopped
+        expr: max by (job, subject) (moldau_warning{rule="mirror-stopped"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Mirror {{ $labels.subject }} has stopped a partition. Run moldau mirror status."}
+      - alert: MirrorBehind
+        expr: max by (job, subject) (moldau_warning{rule="mirror-behind"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Mirror {{ $labels.subject }} does not keep up with its source."}
       - alert: GroupFallsBehind
         expr: max by (job, subject) (moldau_warning{rule="group-falls-behind"})
         for: 0m

@@ -44,6 +44,8 @@ import moldau.broker.coordinator.ShareCoordinators;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.metrics.FollowerFigures;
+import moldau.broker.mirror.MirrorBoard;
+import moldau.broker.mirror.MirrorLoop;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Components;
 import moldau.broker.partition.Partition;
@@ -110,7 +112,7 @@ final class BrokerLoop {
                     LogOpener opener,
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
-            ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics) {}
+            ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -148,6 +150,9 @@ final class BrokerLoop {
                 Scrubber.Pace.of(node.settings(), common.shards().count()), world.random());
         shard.scrubbing(scrubbing);
         components.add(scrubbing);
+        var brokers = new Brokers.Self(node.nodeId(), node.interBrokerListener(), needs.network());
+        components.add(new MirrorLoop(new MirrorLoop.Parts(
+                world, node.settings(), brokers, needs.controller(), common.mirrors(), index == 0), shard, assigned));
         this.tier = common.tier() == null ? null : tier(common, configs, fetchers);
         this.missingStore = tier == null ? new MissingStore(shard) : null;
         if (missingStore != null) components.add(missingStore);

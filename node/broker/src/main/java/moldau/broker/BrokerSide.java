@@ -34,6 +34,7 @@ import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.ClientFigures;
+import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -86,6 +87,7 @@ final class BrokerSide {
     private final Admission admission;
     private final QueueRoom queueRoom;
     private final RefusedTopics refusedTopics;
+    private final MirrorBoard mirrors = new MirrorBoard();
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -142,7 +144,7 @@ final class BrokerSide {
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
                 new CleanerSlots(), tier, locals, markers,
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random()),
-                queueRoom, refusedTopics);
+                queueRoom, refusedTopics, mirrors);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);
@@ -154,7 +156,8 @@ final class BrokerSide {
                 node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                 needs.features(),
                 new TopicAutoCreation(refusedTopics.watching(needs.controller()), settings, each.loop()),
-                world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches))
+                world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
+                mirrors))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {
@@ -162,6 +165,10 @@ final class BrokerSide {
         }
         List<ClientConnections> connections = loops.stream().map(BrokerLoop::connections).toList();
         connections.forEach(each -> each.neighbours(connections));
+    }
+
+    MirrorBoard mirrors() {
+        return mirrors;
     }
 
     SchemaIds schemaIds() {
@@ -231,8 +238,8 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics,
-                List.of(admission::tell, hostRates::tell, throttles::tell));
+        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors,
+                List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell));
     }
 
     DataDirectories dirs() {

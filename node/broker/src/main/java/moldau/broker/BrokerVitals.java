@@ -18,6 +18,7 @@ import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.PartitionFigures;
+import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Shard;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
@@ -27,7 +28,7 @@ import moldau.broker.storage.DataDirectories;
 /// @param shared tell what belongs to no loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
-        RefusedTopics refusedTopics, List<Consumer<Readings>> shared) {
+        RefusedTopics refusedTopics, MirrorBoard mirrors, List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
             "Log directories that are offline after a failure");

@@ -31,6 +31,7 @@ import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metrics.MemoryFigures;
+import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.security.Guards;
@@ -349,6 +350,11 @@ public final class Node {
                 new IllegalStateException("no controller could be notified within log.dir.failure.timeout.ms ("
                         + tellMsMax + ") that " + directory + " failed", why))));
         if (last) broken.complete(why);
+    }
+
+    /// Says who imports the schemas of the registry at a URL, for mirrors.
+    public void importSchemasBy(MirrorBoard.SchemaImporter importer) {
+        if (broker != null) broker.mirrors().importSchemasBy(importer);
     }
 
     /// Says who knows the schemas that topics may ask for. Without the role broker nobody asks.

@@ -22,6 +22,7 @@ import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.share.QueueRoom;
 import moldau.state.cluster.ClusterImage;
+import moldau.wire.mirror.MirrorReport;
 
 /// What a node counts and how it fares, for whoever asks from outside. Everything here blocks its caller, and
 /// no loop for longer than it takes to copy a few numbers.
@@ -141,14 +142,15 @@ public final class Vitals {
     /// @param certificateSeconds until that of each listener ends
     /// @param queues the share partitions here that hold back records because of a limit
     public record Glance(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
-            Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {}
+            Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {}
 
     public Glance glance() {
         var counted = new Readings();
         Asked<ClusterImage> image = ask(() -> centre.silenceMs() > 0 ? null : centre.image());
         List<PartitionFigures> partitions = broker == null ? null : broker.glance(counted);
         return new Glance(counted, image.await(), partitions, centre.certificateSeconds(),
-                broker == null ? List.of() : broker.queueRoom().shortages());
+                broker == null ? List.of() : broker.queueRoom().shortages(),
+                broker == null ? MirrorReport.EMPTY : broker.mirrors().report());
     }
 
     /// Returns the cluster's metadata as this node knows it, or null if the metadata's event loop does not answer.

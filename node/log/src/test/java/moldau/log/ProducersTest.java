@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.ProducerReset;
 import org.junit.jupiter.api.Test;
 
 final class ProducersTest {
@@ -31,6 +32,44 @@ final class ProducersTest {
 
         assertEquals(new Appended.Duplicate(0, 1, 2000), again);
         assertEquals(3, log.endOffset());
+    }
+
+    @Test
+    void aResetForgetsProducersAlsoInAReplayUntilItIsTruncated() {
+        append(log, from(9, 0, 0, "foreign"));
+        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+        log.write();
+
+        assertInstanceOf(Appended.At.class, append(log, from(9, 0, 0, "local")));
+        assertEquals(2, log.segmentCount(), "a snapshot of producers follows the reset");
+
+        log.truncateTo(2, NOW);
+        assertEquals(0, log.producers().count());
+
+        log.truncateTo(1, NOW);
+        assertInstanceOf(Appended.Duplicate.class, append(log, from(9, 0, 0, "foreign")));
+    }
+
+    @Test
+    void aResetIsReplayedFromItsHeader() {
+        append(log, from(9, 0, 0, "foreign"));
+        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+        log.write();
+
+        log.knownProducers().reload();
+
+        assertEquals(0, log.producers().count());
+    }
+
+    @Test
+    void aResetThatFindsTheDiskFullForgetsNothing() {
+        append(log, from(9, 0, 0, "foreign"));
+        disk.ills().blockBytes(1).sizeBytes(0);
+
+        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+
+        assertEquals(false, log.write());
+        assertEquals(1, log.producers().count());
     }
 
     @Test

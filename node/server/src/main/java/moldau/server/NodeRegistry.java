@@ -16,6 +16,7 @@ import moldau.console.api.Cluster;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rest.SchemaImport;
 import moldau.registry.store.SchemaStore;
 
 /// The schema registry of a node: one copy of the subjects for all who ask, read and written with the node's own
@@ -81,6 +82,12 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     @Override
     public CompletableFuture<?> catchUp() {
         return CompletableFuture.runAsync(() -> store().current(), Thread.ofVirtual().name("registry")::start);
+    }
+
+    /// Imports the schemas of the registry at `url`, for a mirror.
+    CompletableFuture<?> importFrom(String url) {
+        return CompletableFuture.runAsync(
+                () -> SchemaImport.run(new RemoteRegistry(url), store()), Thread.ofVirtual().name("registry")::start);
     }
 
     @Override

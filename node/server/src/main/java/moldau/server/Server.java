@@ -46,6 +46,7 @@ public final class Server implements AutoCloseable {
         this.node = node;
         this.registry = new NodeRegistry(node);
         node.knowSchemasBy(registry);
+        node.importSchemasBy(registry::importFrom);
     }
 
     /// Starts a server and waits until clients can use it.

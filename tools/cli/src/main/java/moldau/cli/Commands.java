@@ -16,6 +16,7 @@ import moldau.cli.group.Group;
 import moldau.cli.group.GroupList;
 import moldau.cli.kafka.Scripts;
 import moldau.cli.migrate.MigrateCommand;
+import moldau.cli.mirror.MirrorCommand;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.pod.PodPreparation;
@@ -74,6 +75,7 @@ final class Commands {
             "analytics",
             "demo analytics",
             "race",
+            "mirror create alter status pause resume verify promote failover delete",
             "migrate imports",
             "completion bash zsh fish",
             "help",
@@ -130,6 +132,7 @@ final class Commands {
             case "analytics" -> AnalyticsCommand.run(terminal, rest);
             case "demo" -> DemoCommand.run(terminal, rest);
             case "race" -> RaceCommand.run(terminal, rest);
+            case "mirror" -> MirrorCommand.run(terminal, rest);
             case "migrate" -> MigrateCommand.run(terminal, rest);
             case "completion" -> Completion.script(terminal, rest);
             case "complete" -> Completion.complete(terminal, rest);

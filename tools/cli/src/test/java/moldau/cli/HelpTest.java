@@ -36,6 +36,7 @@ class HelpTest {
             "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker (drain|remove)|history)",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
             "moldau analytics",
+            "moldau mirror .*",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",
             "kafka-(metadata-quorum .*-controller|transactions (describe|abort|forceTerminateTransaction))"));
 

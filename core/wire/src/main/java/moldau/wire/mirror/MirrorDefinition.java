@@ -138,6 +138,11 @@ public record MirrorDefinition(
         return all;
     }
 
+    /// @return null if schemas are not imported over HTTP
+    public String registry() {
+        return client.get(REGISTRY.substring(CLIENT.length()));
+    }
+
     /// Returns the source as `bootstrap.servers` would have it.
     public String sourceText() {
         return String.join(",", source.stream().map(Endpoint::toString).toList());

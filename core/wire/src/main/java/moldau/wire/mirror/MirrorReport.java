@@ -2,6 +2,7 @@ package moldau.wire.mirror;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import moldau.base.fault.Malformed;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -13,6 +14,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 /// @param notes from the mirrors that the broker manages
 public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
     public static final String KEY = "moldau.mirrors";
+    public static final MirrorReport EMPTY = new MirrorReport(List.of(), List.of());
 
     private static final String PARTITION = KEY + ".partition";
     private static final String NOTE = KEY + ".note";
@@ -25,7 +27,12 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
         /// Something exists at the source that the mirror does not copy.
         NOT_COPIED,
         /// What a promotion waits for.
-        WAITING
+        WAITING;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
     }
 
     public record Note(String mirror, Kind kind, String text) {}
@@ -38,7 +45,7 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
     public List<DescribeConfigsResponse.Config> encode() {
         var rows = new ArrayList<DescribeConfigsResponse.Config>();
         for (MirrorProgress each : partitions) rows.add(row(PARTITION, each.encode()));
-        for (Note each : notes) rows.add(row(NOTE, each.mirror + ' ' + each.kind + ' ' + each.text));
+        for (Note each : notes) rows.add(row(NOTE, each.mirror + ' ' + each.kind.name() + ' ' + each.text));
         return rows;
     }
 

@@ -19,6 +19,7 @@ import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.fetch.Fetch;
 import moldau.broker.metrics.ClientFigures;
+import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Shards;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.share.ShareLoop;
@@ -36,7 +37,7 @@ public final class BrokerApis {
             int nodeId, String clusterId, Settings settings, Shards shards, List<Local> locals,
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
-            NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches) {
+            NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -74,7 +75,7 @@ public final class BrokerApis {
                 shards, parts.settings().get(BrokerSettings.MAX_REQUEST_PARTITION_SIZE_LIMIT)));
         table.put(Api.DESCRIBE_CLUSTER, new DescribeCluster(shards, parts.clusterId(), parts.nodeId()));
         table.put(Api.DESCRIBE_CONFIGS, new DescribeConfigs(
-                parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new)));
+                parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report));
         table.put(Api.LIST_CONFIG_RESOURCES, new ListConfigResources(shards));
         table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(
                 parts.nodeId(), parts.controller(), new Cordoning(parts.dirs())));

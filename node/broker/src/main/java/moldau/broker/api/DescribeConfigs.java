@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import moldau.base.Loop;
 import moldau.broker.config.ConfigDescriptions;
 import moldau.broker.config.ConfigEntry;
@@ -21,16 +22,19 @@ import moldau.state.cluster.TopicNames;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.mirror.MirrorReport;
 
 /// Configs of topics, brokers, groups and loggers, with where each comes from (behaviours 126-128).
 public final class DescribeConfigs implements Handler {
     private final int nodeId;
     private final Function<Loop, ClusterImage> images;
     private final Function<Loop, Configs> configs;
+    private Supplier<MirrorReport> mirrors = () -> MirrorReport.EMPTY;
 
     /// @param configs one for each loop
-    public DescribeConfigs(int nodeId, Shards shards, Configs[] configs) {
+    public DescribeConfigs(int nodeId, Shards shards, Configs[] configs, Supplier<MirrorReport> mirrors) {
         this(nodeId, loop -> shards.on(loop).image(), loop -> configs[loop.index()]);
+        this.mirrors = mirrors;
     }
 
     /// @param images what is in force, for the loop a request came in on
@@ -71,6 +75,9 @@ public final class DescribeConfigs implements Handler {
             case ConfigResource.BROKER -> {
                 if (name.isEmpty()) {
                     yield found(asked, body, ConfigDescriptions.allBrokers(layers, wanted));
+                }
+                if (wanted.contains(MirrorReport.KEY) && name.equals(Integer.toString(nodeId))) {
+                    yield found(asked, body, List.of()).withConfigs(mirrors.get().encode());
                 }
                 yield name.equals(Integer.toString(nodeId))
                         ? found(asked, body, ConfigDescriptions.broker(layers, wanted))

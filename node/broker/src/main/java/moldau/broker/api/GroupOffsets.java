@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.mirror.MirrorCommits;
 import moldau.broker.partition.Partition;
 import moldau.state.group.GroupErrors;
 import moldau.wire.Errors;
@@ -35,11 +36,26 @@ final class GroupOffsets {
 
     void commit(Request request, Responder responder) {
         OffsetCommitRequest body = Bodies.read(request, OffsetCommitRequest::read);
+        if (MirrorCommits.isOfMirror(body)) {
+            commitForMirror(request, responder, body);
+            return;
+        }
         routing.<OffsetCommitResponse>ask(request, body.groupId(),
                 (coordinator, caller, _) -> coordinator.commitOffsets(caller, body),
                 answer -> responder.send(answer::write),
                 why -> responder.send(
                         GroupErrors.commitOffsets(body, GroupErrors.commitCode(why))::write));
+    }
+
+    private void commitForMirror(Request request, Responder responder, OffsetCommitRequest body) {
+        Consumer<Short> refuse = code -> responder.send(GroupErrors.commitOffsets(body, code)::write);
+        routing.<OffsetCommitResponse>ask(request, body.groupId(),
+                (shard, _, next) -> {
+                    if (MirrorCommits.isCurrent(body, shard.image())) next.run();
+                    else Routing.home(request.loop(), () -> refuse.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+                },
+                (coordinator, caller, _) -> coordinator.commitOffsets(caller, body.withMemberId("")),
+                answer -> responder.send(answer::write), why -> refuse.accept(GroupErrors.commitCode(why)));
     }
 
     /// Commits that count when the producer's transaction does.

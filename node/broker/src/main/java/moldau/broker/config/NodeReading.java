@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
+import moldau.wire.mirror.MirrorDefinition;
 
 /// Makes one node's settings of single values that are fine each: roles, listeners, quorum,
 /// directories, and whether they fit together. One use each.
@@ -199,7 +200,8 @@ final class NodeReading {
                         + "or authentication.");
             }
         }
-        Predicate<String> isOfPart = key -> AccessSettings.isOfAuthorizer(key) || TierStoreSettings.has(settings, key);
+        Predicate<String> isOfPart = key -> AccessSettings.isOfAuthorizer(key) || TierStoreSettings.has(settings, key)
+                || key.startsWith(MirrorDefinition.PREFIX);
         settings.unknown(isOfPart).forEach(unknown -> {
             // Plug-ins have settings of their own; what looks like a typing error is still told.
             if (PluginSettings.hasFolder(settings) && unknown.nearest().isEmpty()) return;

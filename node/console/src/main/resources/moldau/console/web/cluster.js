@@ -7,6 +7,7 @@ import { copy } from './talk.js';
 import { watchBalancer } from './balancer.js';
 import { balance, drain, watchMoves } from './moves.js';
 import { ofBrokers, settingList } from './setting-list.js';
+import { watchMirrors } from './mirrors.js';
 import { watchTransactions } from './transactions.js';
 
 const MISSING_SHOWN = 8;
@@ -155,4 +156,5 @@ whose.onchange = () => {
 const lookAtMoves = watchMoves($('moves'));
 watchBalancer($('balancer'), $('mode'));
 watchTransactions($('transactions'));
+watchMirrors($('mirroring'), $('mirrors'));
 watch('/api/cluster', 3000, told);

@@ -42,6 +42,12 @@ public final class RegistryClient {
                 answer -> list(answer, each -> kept.apply(SubjectVersion.of(JsonFields.of(each)))));
     }
 
+    /// The names of all subjects in all contexts, those that are deleted too.
+    public List<String> subjects() {
+        return ask("GET", "/subjects?deleted=true&subjectPrefix=" + encoded(SubjectNames.ANY_CONTEXT), null,
+                answer -> list(answer, String::valueOf));
+    }
+
     public List<Integer> versions(String subject, boolean withDeleted) {
         return ask("GET", path(subject) + "/versions?deleted=" + withDeleted, null,
                 answer -> list(answer, each -> ((BigDecimal) each).intValue()));

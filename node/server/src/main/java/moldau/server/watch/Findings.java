@@ -76,6 +76,7 @@ final class Findings {
         });
         seen.queues().stream().collect(Collectors.groupingBy(Shortage::group, TreeMap::new, Collectors.toList()))
                 .forEach((group, shortages) -> found.add(queue(group, shortages)));
+        found.addAll(MirrorFindings.of(seen.mirrors(), node));
         return new Verdict(found, each -> switch (WarningRule.of(each.rule())) {
             case REPLICAS_MISSING -> seen.replicas() == null;
             case GROUP_FALLS_BEHIND, RETENTION_OVERTAKES -> unmeasured.contains(each.subject())
@@ -83,6 +84,7 @@ final class Findings {
             case DISK_FILLS -> unmeasured.contains(each.id());
             case BALANCER_STALLED, BALANCE_ADVISED -> false;
             case CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
+            case MIRROR_STOPPED, MIRROR_BEHIND -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED -> false;
         });
     }

@@ -62,7 +62,7 @@ final class Lookout {
         disks.addAll(answers.disks);
         return new Observation(atMs, image == null ? Speaker.NOBODY : Speaker.of(image),
                 image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds(),
-                glance.queues());
+                glance.queues(), glance.mirrors());
     }
 
     private Answers ask(ClusterImage image) {

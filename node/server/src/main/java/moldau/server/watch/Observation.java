@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import moldau.broker.share.QueueRoom;
 import moldau.console.api.GroupSurvey;
+import moldau.wire.mirror.MirrorReport;
 
 /// What one look of a node found, as far as rules ask for it.
 ///
@@ -14,7 +15,13 @@ import moldau.console.api.GroupSurvey;
 /// @param certificateSeconds until that of each listener of this node ends
 /// @param queues the share partitions of this node that hold back records
 record Observation(long atMs, int speaker, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
-        Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {
+        Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {
+    /// Of a node without mirrors.
+    Observation(long atMs, int speaker, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
+            Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {
+        this(atMs, speaker, replicas, groups, disks, certificateSeconds, queues, MirrorReport.EMPTY);
+    }
+
     /// @param partitions that miss a replica, those without a leader too
     /// @param nodes where they miss it
     record MissingReplicas(int partitions, int leaderless, SortedSet<Integer> nodes) {}

@@ -27,7 +27,7 @@ import moldau.trials.simulation.Trace;
 ///         [--restarts N] [--loops N]
 ///   scale --clients N [--loops 1,4,16]       the traffic that brokers carry with so many event loops
 ///         [--brokers N] [--partitions N] [--spread PARTITIONS_PER_REQUEST] [--megabytes N]
-///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything
+///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything|mirroring
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
@@ -65,6 +65,7 @@ public final class Simulate {
     }
 
     private int run() {
+        if (options.text("shape", "").equals("mirroring")) return new MirrorSwarm(options).run();
         return switch (options.word("run, shrink, swarm or scale")) {
             case "run" -> repeat();
             case "shrink" -> shrink();

@@ -92,7 +92,7 @@ final class Swarm {
         return text.append('}').toString();
     }
 
-    private static String text(String plain) {
+    static String text(String plain) {
         return '"' + plain.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", " ") + '"';
     }
 }

@@ -11,6 +11,9 @@ enum Extension {
             It removes tombstones from its disk after delete.retention.ms, so a deleted key can come back later.
             The remote segments are kept, and can be read again when Moldau leads.
             Before you switch, copy the records into a topic without remote storage."""),
+    MIRRORS("Mirrors", """
+            Apache Kafka does not copy a mirrored topic, and accepts writes to it. Promote or delete the mirror before
+            you switch."""),
     REMOTE_STORAGE("Remote storage without a plug-in", """
             Apache Kafka needs Aiven's tiered storage plug-in, with the same rsm.config.* settings. Without the
             plug-in it serves only the records on its disk, and groups that are behind skip the rest. The remote
@@ -77,7 +80,9 @@ enum Extension {
                     HTTP.unless(value, "");
             // These only allow or limit what other settings ask for.
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
-            default -> OTHER_SETTINGS;
+            case "moldau.mirror" -> MIRRORS.unless(value, "");
+            case "moldau.leader.epoch.min" -> null;
+            default -> key.startsWith("moldau.mirror.") ? null : OTHER_SETTINGS;
         };
     }
 

@@ -84,10 +84,11 @@ final class Race {
     }
 
     /// @param racesNodes whether starts and memory of the nodes are wanted
-    void run(List<Heat> heats, boolean racesNodes) throws IOException, InterruptedException {
+    /// @param racesMirror whether the mirror is compared with MirrorMaker 2
+    void run(List<Heat> heats, boolean racesNodes, boolean racesMirror) throws IOException, InterruptedException {
         List<Heat> ofBrokers = of(heats, Rival.BROKER);
         double ourStart = secondsToFirstRecord(ours, true);
-        if (racesNodes || !ofBrokers.isEmpty()) {
+        if (racesNodes || racesMirror || !ofBrokers.isEmpty()) {
             double theirStart = secondsToFirstRecord(theirs, true);
             if (racesNodes) nodes(ourStart, theirStart);
         }
@@ -95,6 +96,21 @@ final class Race {
         libraries(of(heats, Rival.STREAMS));
         for (Heat each : of(heats, Rival.RABBIT)) rabbit(each);
         if (!ofBrokers.isEmpty()) brokers(ofBrokers, racesNodes);
+        if (racesMirror) mirror(!ofBrokers.isEmpty());
+    }
+
+    private void mirror(boolean isOursStopped) throws InterruptedException {
+        if (peers.jar(MirrorRace.JAR).isEmpty()) {
+            leftOut.add(MirrorRace.ID + ": MirrorMaker 2 is not among the jars of Apache Kafka");
+            return;
+        }
+        try {
+            if (isOursStopped) secondsToFirstRecord(ours, false);
+            new MirrorRace(folder, size, theirs, ours).run(peers).forEach(this::add);
+        } catch (IOException e) {
+            hasFailures = true;
+            leftOut.add(MirrorRace.ID + ": " + e.getMessage());
+        }
     }
 
     private void brokers(List<Heat> heats, boolean racesNodes) throws IOException, InterruptedException {

@@ -1,0 +1,38 @@
+package moldau.broker.mirror;
+
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import moldau.base.Printable;
+import moldau.wire.conversation.Link;
+import moldau.wire.conversation.Silence;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// Sends requests to the brokers of one cluster, by their ids. Futures fail with a [MirrorFailure].
+interface BrokerCalls {
+    <A extends Response> CompletableFuture<A> ask(int broker, Request request, int versionMax, Class<A> type);
+
+    default <A extends Response> CompletableFuture<A> ask(int broker, Request request, Class<A> type) {
+        return ask(broker, request, Short.MAX_VALUE, type);
+    }
+
+    /// Returns the brokers that are believed to run.
+    Collection<Integer> brokers();
+
+    /// Sends one request over `link`.
+    static <A extends Response> CompletableFuture<A> call(Link link, Request request, int versionMax, Class<A> type) {
+        var future = new CompletableFuture<A>();
+        link.ask(request, versionMax, SourceCluster.ANSWER_MS, new Link.Reply() {
+            @Override
+            public void answered(Response response, int version) {
+                future.complete(type.cast(response));
+            }
+
+            @Override
+            public void unanswered(Silence why) {
+                future.completeExceptionally(new MirrorFailure(Printable.escape(why.why())));
+            }
+        });
+        return future;
+    }
+}

@@ -1,0 +1,131 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import moldau.base.Clock;
+import moldau.base.Printable;
+import moldau.broker.mirror.GroupOffsetReader.Committed;
+import moldau.log.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.message.FindCoordinatorRequest;
+import moldau.wire.message.FindCoordinatorResponse;
+import moldau.wire.message.OffsetCommitRequest;
+import moldau.wire.message.OffsetCommitResponse;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.TopicMirror;
+
+/// Commits the offsets of the source's groups at this cluster's coordinators.
+///
+/// An offset is never beyond what has been copied, because a consumer would reset it and skip records. It carries no
+/// leader epoch, because a consumer waits without a word for a partition to reach the epoch of its offset.
+final class GroupCopier {
+    private static final int BY_NAME = 9;
+    private static final int AT_ONCE = 50;
+    /// Offsets expire here as everywhere, so the unchanged ones are looked at again from time to time.
+    private static final long REMEMBERED_MS = 600_000;
+
+    private final TargetCluster target;
+    private final Clock clock;
+    /// What needs no second commit, by group.
+    private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
+    private long forgetsMs = Long.MIN_VALUE;
+
+    GroupCopier(TargetCluster target, Clock clock) {
+        this.target = target;
+        this.clock = clock;
+    }
+
+    CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
+        if (clock.nowMs() >= forgetsMs) {
+            copied.clear();
+            forgetsMs = clock.nowMs() + REMEMBERED_MS;
+        }
+        return read(mirror, source, false, notes).thenCompose(groups -> groups.isEmpty() ? Steps.done()
+                : target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
+                    groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
+                    groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
+                    return write(mirror, groups, notes);
+                }));
+    }
+
+    /// Returns the offsets of the source's groups for the mirror's topics; none if the mirror copies no groups.
+    CompletableFuture<Map<String, Map<TopicPartition, Committed>>> read(
+            MirrorDefinition mirror, SourceCluster source, boolean isStable, MirrorNotes notes) {
+        if (!mirror.copies().contains("groups")) return CompletableFuture.completedFuture(new TreeMap<>());
+        return GroupOffsetReader.all(source, topic -> {
+            TopicMirror here = target.mirrorOf(topic);
+            SourceCluster.Topic there = source.topic(topic);
+            return here != null && here.name().equals(mirror.name()) && there != null
+                    && (here.sourceId().isEmpty() || here.sourceId().equals(there.id()));
+        }, isStable, notes);
+    }
+
+    /// Lowers offsets to the ends of the logs here, and leaves out those of partitions whose end is not known.
+    static Map<TopicPartition, Committed> withinLogs(
+            Map<TopicPartition, Committed> offsets, Map<TopicPartition, MirrorProgress> progress) {
+        var within = new LinkedHashMap<TopicPartition, Committed>();
+        offsets.forEach((partition, committed) -> {
+            MirrorProgress here = progress.get(partition);
+            if (here == null || here.state() == MirrorProgress.State.STOPPED) return;
+            boolean fits = committed.offset() <= here.end();
+            within.put(partition, fits ? new Committed(committed.offset(), Batch.NO_LEADER_EPOCH, committed.metadata())
+                    : new Committed(here.end(), Batch.NO_LEADER_EPOCH, ""));
+        });
+        return within;
+    }
+
+    CompletableFuture<Void> write(
+            MirrorDefinition mirror, Map<String, Map<TopicPartition, Committed>> groups, MirrorNotes notes) {
+        return Steps.inChunks(groups.keySet(), AT_ONCE, chunk -> target.ask(target.self(),
+                FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(chunk), FindCoordinatorResponse.class)
+                .thenCompose(found -> Steps.each(found.coordinators(), AT_ONCE, each -> Steps.noting(
+                        Steps.done().thenCompose(_ -> write(mirror, each, groups.get(each.key()), notes)),
+                        notes::problem))));
+    }
+
+    private CompletableFuture<Void> write(MirrorDefinition mirror, FindCoordinatorResponse.Coordinator at,
+            Map<TopicPartition, Committed> wanted, MirrorNotes notes) {
+        String group = at.key();
+        String what = "cannot commit the offsets of group " + Printable.escape(group);
+        copied.remove(group);
+        MirrorFailure.check(at.errorCode(), what);
+        return GroupOffsetReader.of(target, at.nodeId(), group, _ -> true, false).thenCompose(present -> {
+            var topics = new TreeMap<String, List<OffsetCommitRequest.Partition>>();
+            wanted.forEach((partition, next) -> {
+                if (next.equals(present.get(partition)) || hasMovedOn(mirror, present.get(partition), next)) return;
+                topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>()).add(new OffsetCommitRequest.Partition(
+                        partition.partition(), next.offset(), next.leaderEpoch(), next.metadata()));
+            });
+            if (topics.isEmpty()) return CompletableFuture.completedFuture(OffsetCommitResponse.DEFAULT);
+            var request = OffsetCommitRequest.DEFAULT.withGroupId(group).withMemberId(MirrorCommits.memberId(mirror))
+                    .withTopics(topics.entrySet().stream().map(each -> OffsetCommitRequest.Topic.DEFAULT
+                            .withName(each.getKey()).withPartitions(each.getValue())).toList());
+            return target.ask(at.nodeId(), request, BY_NAME, OffsetCommitResponse.class);
+        }).thenAccept(answer -> {
+            for (OffsetCommitResponse.Topic topic : answer.topics()) {
+                for (OffsetCommitResponse.Partition row : topic.partitions()) {
+                    if (row.errorCode() == Errors.UNKNOWN_MEMBER_ID) {
+                        notes.notCopied("the offsets of group " + Printable.escape(group) + ", which has members here");
+                        return;
+                    }
+                    MirrorFailure.check(row.errorCode(), what);
+                }
+            }
+            copied.put(group, wanted);
+        });
+    }
+
+    /// Whether a consumer of this cluster has got further than the group at the source. Only a consumer's offset has a
+    /// leader epoch. In a failback, such an offset is from before the failover and may name another record.
+    private static boolean hasMovedOn(MirrorDefinition mirror, Committed present, Committed wanted) {
+        return present != null && present.leaderEpoch() >= 0 && present.offset() > wanted.offset()
+                && !mirror.isFailback() && !mirror.phase().isOver();
+    }
+}

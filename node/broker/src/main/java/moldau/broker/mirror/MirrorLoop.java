@@ -1,0 +1,178 @@
+package moldau.broker.mirror;
+
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.base.Loop;
+import moldau.base.World;
+import moldau.base.fault.DiskFault;
+import moldau.base.settings.Settings;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.Brokers;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.Sorted;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.MirrorReport;
+
+/// Everything about mirrors on one event loop. It does nothing while the cluster has no mirror.
+public final class MirrorLoop implements Component {
+    private static final long TICK_NANOS = 250_000_000L;
+
+    private final Parts parts;
+    private final Shard shard;
+    private final AssignedPartitions assigned;
+    private final Map<Partition, MirroredPartition> led = new LinkedHashMap<>();
+    private final Map<String, SourceFetcher> fetchers = new TreeMap<>();
+    private final Map<String, MirrorManager> managers = new TreeMap<>();
+    /// Why the security settings of a mirror cannot be used.
+    private final Map<String, String> unusable = new TreeMap<>();
+    private Sorted<String, String> settings = Sorted.empty();
+    private Map<String, MirrorDefinition> mirrors = Map.of();
+    /// Null until it is needed.
+    private TargetCluster target;
+    private Loop.Timer timer;
+    private boolean isStopped;
+
+    /// What all event loops of a broker have in common.
+    ///
+    /// @param node the broker's own settings
+    /// @param managesHere whether this is the event loop that runs the managers
+    public record Parts(World world, Settings node, Brokers.Self self, ControllerChannel controller, MirrorBoard board,
+            boolean managesHere) {}
+
+    public MirrorLoop(Parts parts, Shard shard, AssignedPartitions assigned) {
+        this.parts = parts;
+        this.shard = shard;
+        this.assigned = assigned;
+    }
+
+    @Override
+    public void leads(Partition partition) {
+        if (partition.mirror() == null) return;
+        var mirrored = new MirroredPartition(partition, assigned);
+        led.put(partition, mirrored);
+        SourceFetcher fetcher = fetchers.get(partition.mirror().name());
+        if (fetcher != null) fetcher.add(mirrored);
+        tickIn(0);
+    }
+
+    @Override
+    public void leadsNoMore(Partition partition) {
+        MirroredPartition mirrored = led.remove(partition);
+        if (mirrored != null) mirrored.end();
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        Sorted<String, String> now = delta.after().config(ConfigResource.ALL_BROKERS);
+        if (now != settings) {
+            settings = now;
+            mirrors = MirrorDefinition.all(now.toMap());
+            unusable.clear();
+            parts.board().keepThrottles(mirrors.keySet());
+            fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
+        }
+        if (!delta.configs().isEmpty()) led.values().forEach(MirroredPartition::wake);
+        if (!mirrors.isEmpty()) tickIn(0);
+    }
+
+    private static boolean adopts(SourceFetcher fetcher, MirrorDefinition changed) {
+        if (changed != null && fetcher.adopts(changed)) return true;
+        fetcher.close();
+        return false;
+    }
+
+    private void tickIn(long nanos) {
+        if (timer == null && !isStopped) timer = shard.loop().at(shard.clock().nowNanos() + nanos, this::tick);
+    }
+
+    private void tick() {
+        timer = null;
+        if (target == null) target = new TargetCluster(parts.self(), shard, parts.controller());
+        led.values().removeIf(each -> !each.isCurrent());
+        var progress = new ArrayList<MirrorProgress>(led.size());
+        for (MirroredPartition each : List.copyOf(led.values())) {
+            if (!each.isCurrent()) continue;
+            MirrorDefinition mirror = mirrors.get(each.partition.mirror().name());
+            try {
+                each.close();
+                if (mirror != null && mirror.phase().copies()) fetchFor(each, mirror);
+                if (each.isCurrent()) progress.add(each.progress(mirror));
+            } catch (DiskFault fault) {
+                shard.broken(each.partition, fault);
+            }
+        }
+        parts.board().post(shard.loop().index(), progress);
+        fetchers.values().forEach(SourceFetcher::tick);
+        if (parts.managesHere()) manage();
+        if (!led.isEmpty() || !managers.isEmpty()) tickIn(TICK_NANOS);
+    }
+
+    private void fetchFor(MirroredPartition partition, MirrorDefinition mirror) {
+        if (!fetchers.containsKey(mirror.name())) {
+            SourceCluster source = connect(mirror);
+            if (source == null) {
+                partition.waits(unusable.get(mirror.name()));
+                return;
+            }
+            fetchers.put(mirror.name(), new SourceFetcher(shard, parts.board(), target, source, mirror));
+        }
+        fetchers.get(mirror.name()).add(partition);
+    }
+
+    /// @return null if the mirror's security settings cannot be used
+    private SourceCluster connect(MirrorDefinition mirror) {
+        if (unusable.containsKey(mirror.name())) return null;
+        try {
+            return new SourceCluster(parts.world(), shard.loop(), mirror);
+        } catch (IllegalArgumentException | UncheckedIOException wrong) {
+            unusable.put(mirror.name(), "the client settings cannot be used: " + wrong.getMessage());
+            return null;
+        }
+    }
+
+    /// Whether `broker` is the one that manages all mirrors: the active broker with the lowest id. For a while two may
+    /// believe so, which `MirrorRules` and [MirrorCommits] make harmless.
+    public static boolean manages(int broker, ClusterImage image) {
+        for (var each : image.brokers()) if (each.getValue().isActive()) return each.getKey() == broker;
+        return false;
+    }
+
+    private void manage() {
+        Map<String, MirrorDefinition> ours = manages(parts.self().id(), shard.image()) ? mirrors : Map.of();
+        managers.entrySet().removeIf(each -> {
+            if (!ours.containsKey(each.getKey())) each.getValue().close();
+            return !ours.containsKey(each.getKey());
+        });
+        var notes = new ArrayList<MirrorReport.Note>();
+        ours.forEach((name, mirror) -> {
+            MirrorManager manager = managers.computeIfAbsent(
+                    name, _ -> new MirrorManager(shard, parts.node(), parts.board(), target, this::connect));
+            manager.tick(mirror);
+            notes.addAll(manager.notes(name));
+            if (unusable.containsKey(name)) {
+                notes.add(new MirrorReport.Note(name, MirrorReport.Kind.PROBLEM, unusable.get(name)));
+            }
+        });
+        parts.board().post(notes);
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+        if (timer != null) timer.cancel();
+        fetchers.values().forEach(SourceFetcher::close);
+        managers.values().forEach(MirrorManager::close);
+        if (target != null) target.close();
+    }
+}

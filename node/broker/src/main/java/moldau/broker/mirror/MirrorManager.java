@@ -1,0 +1,139 @@
+package moldau.broker.mirror;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import moldau.base.settings.Settings;
+import moldau.broker.config.AccessSettings;
+import moldau.broker.config.TierStoreSettings;
+import moldau.broker.logging.Seldom;
+import moldau.broker.partition.Shard;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.MirrorReport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Does, round after round, what one mirror needs beside its records. It stores nothing: every round compares the two
+/// clusters afresh, so another broker can take over at any moment.
+final class MirrorManager {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorManager.class);
+    private static final long ROUND_MS = 3_000;
+    private static final long PROMOTION_ROUND_MS = 500;
+    /// Settings, ACLs, quotas and schemas change seldom, and are many.
+    private static final long SETTINGS_MS = 15_000;
+    private static final String TOPICS = "topics";
+    private static final String GROUPS = "groups";
+    private static final String ACCESS = "access";
+    private static final String PROMOTION = "promotion";
+
+    private final Shard shard;
+    private final MirrorBoard board;
+    private final Function<MirrorDefinition, SourceCluster> connector;
+    private final TopicCopier topics;
+    private final GroupCopier groups;
+    private final AccessCopier access;
+    private final Promotion promotion;
+    private final TopicRelease release;
+    private final Seldom logged;
+    /// From the last run of each step.
+    private final Map<String, MirrorNotes> notes = new TreeMap<>();
+    private MirrorDefinition last;
+    private SourceCluster source;
+    private long dueMs = Long.MIN_VALUE;
+    private long settingsDueMs = Long.MIN_VALUE;
+    private boolean isBusy;
+    private boolean isClosed;
+
+    /// @param connector gives null if the mirror's settings cannot be used
+    MirrorManager(Shard shard, Settings node, MirrorBoard board, TargetCluster target,
+            Function<MirrorDefinition, SourceCluster> connector) {
+        this.board = board;
+        this.shard = shard;
+        this.connector = connector;
+        this.topics = new TopicCopier(target, shard.clock(),
+                TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE);
+        this.groups = new GroupCopier(target, shard.clock());
+        this.access = new AccessCopier(target, node.get(AccessSettings.AUTHORIZER_CLASS_NAME));
+        this.promotion = new Promotion(target, groups, shard.clock());
+        this.release = new TopicRelease(target, groups, shard.clock());
+        this.logged = new Seldom(shard.clock());
+    }
+
+    void tick(MirrorDefinition mirror) {
+        if (isBusy || mirror.equals(last) && shard.clock().nowMs() < dueMs) return;
+        if (!mirror.equals(last)) {
+            if (last == null || last.phase() != mirror.phase()) {
+                LOG.info("Mirror {} from {} is {}", mirror.name(), mirror.sourceText(), mirror.phase());
+            }
+            settingsDueMs = Long.MIN_VALUE;
+            if (!mirror.phase().isOver() && mirror.phase() != MirrorPhase.PROMOTING) notes.remove(PROMOTION);
+        }
+        last = mirror;
+        isBusy = true;
+        Steps.finish(round(mirror).thenRun(() -> {
+            boolean hurries = mirror.phase() == MirrorPhase.PROMOTING || mirror.phase() == MirrorPhase.CLOSING;
+            dueMs = shard.clock().nowMs() + (hurries ? PROMOTION_ROUND_MS : ROUND_MS);
+            isBusy = false;
+        }), shard.loop());
+    }
+
+    private CompletableFuture<Void> round(MirrorDefinition mirror) {
+        if (source != null && !(mirror.phase().copies() && source.serves(mirror))) {
+            source.close();
+            source = null;
+        }
+        if (mirror.phase().isOver()) {
+            notes.keySet().retainAll(Set.of(PROMOTION));
+            return step(PROMOTION, said -> release.advance(mirror, said));
+        }
+        if (source == null && mirror.phase().copies()) source = connector.apply(mirror);
+        if (source == null) return Steps.done();
+        boolean isPromoting = mirror.phase() == MirrorPhase.PROMOTING;
+        boolean withSettings = shard.clock().nowMs() >= settingsDueMs;
+        if (withSettings) settingsDueMs = shard.clock().nowMs() + SETTINGS_MS;
+        return step(TOPICS, said -> source.refresh(null)
+                        .thenCompose(_ -> topics.copy(mirror, source, withSettings || isPromoting, said)))
+                .thenCompose(_ -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : Steps.done())
+                .thenCompose(_ -> step(GROUPS, said -> groups.copy(mirror, source, said)))
+                .thenCompose(_ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : Steps.done());
+    }
+
+    private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
+        return CompletableFuture.allOf(access.copy(mirror, source, said),
+                mirror.registry() == null ? Steps.done() : board.importSchemas(mirror.registry(), shard.loop()));
+    }
+
+    private CompletableFuture<Void> promote(MirrorDefinition mirror, MirrorNotes said) {
+        if (notes.get(TOPICS).holdsUp()) said.waiting("not all topics are copied");
+        if (notes.containsKey(ACCESS) && notes.get(ACCESS).holdsUp()) {
+            said.waiting("not all ACLs, quotas and schemas are copied");
+            settingsDueMs = Long.MIN_VALUE;
+        }
+        return promotion.advance(mirror, source, topics.wanted(mirror, source), said);
+    }
+
+    private CompletableFuture<Void> step(String name, Function<MirrorNotes, CompletableFuture<Void>> work) {
+        if (isClosed) return Steps.done();
+        var said = new MirrorNotes();
+        return Steps.noting(work.apply(said), said::problem).thenRun(() -> {
+            notes.put(name, said);
+            for (MirrorReport.Note each : said.of(last.name())) {
+                if (isClosed || each.kind() != MirrorReport.Kind.PROBLEM || !logged.isDue(each.text())) continue;
+                LOG.warn("Mirror {} has a problem, and tries again: {}", each.mirror(), each.text());
+            }
+        });
+    }
+
+    List<MirrorReport.Note> notes(String mirror) {
+        return notes.values().stream().flatMap(each -> each.of(mirror).stream()).distinct().toList();
+    }
+
+    void close() {
+        isClosed = true;
+        if (source != null) source.close();
+    }
+}

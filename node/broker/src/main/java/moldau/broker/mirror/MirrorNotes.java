@@ -1,0 +1,60 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.base.Printable;
+import moldau.wire.mirror.MirrorReport;
+
+/// What one step of a manager has to tell the operator. A large cluster could say the same of every partition, so only
+/// the first few notes of each kind are kept.
+final class MirrorNotes {
+    private static final int KEPT_MAX = 20;
+
+    private final Map<MirrorReport.Kind, Set<String>> kept = new TreeMap<>();
+    private final Map<MirrorReport.Kind, Integer> dropped = new TreeMap<>();
+
+    void problem(String text) {
+        add(MirrorReport.Kind.PROBLEM, text);
+    }
+
+    void notCopied(String text) {
+        add(MirrorReport.Kind.NOT_COPIED, text);
+    }
+
+    void waiting(String text) {
+        add(MirrorReport.Kind.WAITING, text);
+    }
+
+    private void add(MirrorReport.Kind kind, String text) {
+        Set<String> texts = kept.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
+        if (texts.size() < KEPT_MAX) texts.add(text);
+        else if (!texts.contains(text)) dropped.merge(kind, 1, Integer::sum);
+    }
+
+    /// Whether anything has failed or is waited for.
+    boolean holdsUp() {
+        return kept.containsKey(MirrorReport.Kind.PROBLEM) || kept.containsKey(MirrorReport.Kind.WAITING);
+    }
+
+    List<MirrorReport.Note> of(String mirror) {
+        var all = new ArrayList<MirrorReport.Note>();
+        kept.forEach((kind, texts) -> {
+            for (String each : texts) all.add(new MirrorReport.Note(mirror, kind, each));
+            if (!dropped.containsKey(kind)) return;
+            all.add(new MirrorReport.Note(mirror, kind, "and " + dropped.get(kind) + " more"));
+        });
+        return all;
+    }
+
+    /// Returns the first few of `names`, for a sentence.
+    static String some(Collection<String> names) {
+        List<String> first = names.stream().limit(KEPT_MAX).map(Printable::escape).toList();
+        int more = names.size() - first.size();
+        return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");
+    }
+}

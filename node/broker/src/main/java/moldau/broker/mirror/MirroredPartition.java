@@ -1,0 +1,357 @@
+package moldau.broker.mirror;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import moldau.base.fault.Malformed;
+import moldau.broker.partition.ForeignProducers;
+import moldau.broker.partition.Partition;
+import moldau.broker.storage.AssignedPartitions;
+import moldau.log.Appended;
+import moldau.log.EpochEnd;
+import moldau.log.Log;
+import moldau.log.Producers;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+import moldau.wire.message.FetchRequest;
+import moldau.wire.message.FetchResponse;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.MirrorProgress.State;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One mirrored partition during one leadership: what it asks of the source, and what it makes of the answers.
+///
+/// Nothing is stored about a stop. Its cause is found again from the two logs, by every leader and every few seconds.
+final class MirroredPartition {
+    static final String EPOCH_TOO_LOW = "the controller has not yet raised the leader epoch above the source's";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirroredPartition.class);
+    private static final long RETRY_MS = 200;
+    private static final long STOPPED_RETRY_MS = 5_000;
+    /// The leader waits for its followers beyond this, or a fast source would push them out of the ISR.
+    private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
+    private static final String COPY_AGAIN = " Delete the topic here to copy it again, or run a failover to keep it.";
+
+    final Partition partition;
+    /// The fetch that is under way for it; null if there is none.
+    Object fetch;
+
+    private final AssignedPartitions assigned;
+    private final MirrorLag lag = new MirrorLag();
+    private State state = State.WAITING;
+    private String reason = "the source has not answered yet";
+    private String remedy = "";
+    private long resumesMs = Long.MIN_VALUE;
+    /// Where the search for the end of what both logs have in common stands; null if there is no search.
+    private EpochEnd probe;
+    /// The epoch of the last batch, where the log itself names a later epoch without batches; else -1.
+    private int agreedEpoch = -1;
+    /// From when on no tombstone can have been missed, by the wall clock.
+    private long completeMs;
+    /// The end of the log behind the reset of producers; -1 before.
+    private long closedEnd = -1;
+    private boolean isOver;
+
+    MirroredPartition(Partition partition, AssignedPartitions assigned) {
+        this.partition = partition;
+        this.assigned = assigned;
+        this.completeMs = partition.mirror().sinceMs();
+    }
+
+    String topic() {
+        return partition.name().topic();
+    }
+
+    int index() {
+        return partition.name().partition();
+    }
+
+    /// The leadership has ended, or the topic is mirrored no more.
+    void end() {
+        isOver = true;
+    }
+
+    boolean isCurrent() {
+        return !isOver && partition.isLeader() && partition.mirror() != null;
+    }
+
+    private long nowMs() {
+        return partition.shard().clock().nowMs();
+    }
+
+    /// Lets it try again at once: a setting has changed.
+    void wake() {
+        resumesMs = Long.MIN_VALUE;
+    }
+
+    boolean mayFetch() {
+        Log log = partition.log();
+        if (fetch != null || !partition.copiesFromSource() || nowMs() < resumesMs || !log.isSettled()) return false;
+        if (!partition.leading().hasEnoughInSync()) {
+            waits("too few replicas are in sync here");
+            return false;
+        }
+        return log.highWatermark() == log.endOffset() || log.bytesFrom(log.highWatermark()) < UNCOMMITTED_BYTES_MAX;
+    }
+
+    /// Returns the leader at the source; null if there is none to ask, which the status then explains.
+    SourceCluster.Leader route(SourceCluster.Topic topic) {
+        String id = partition.mirror().sourceId();
+        SourceCluster.Leader leader = topic.leaders().get(index());
+        if (topic.isGone() && topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+            stops("", "The source has deleted the topic. Delete it here too, or run a failover to keep it.");
+        } else if (topic.isGone()) {
+            waits(MirrorFailure.text(topic.error(), "the source does not describe the topic", null));
+        } else if (!id.isEmpty() && !topic.id().isEmpty() && !topic.id().equals(id)) {
+            stops("", "The source has deleted the topic and created it again." + COPY_AGAIN);
+        } else if (leader == null || leader.broker() < 0) {
+            waits("the partition has no leader at the source");
+        } else if (leader.epoch() >= 0 && leader.epoch() < lastEpoch()) {
+            waits("the source names a leader that is older than the records here");
+        } else {
+            return leader;
+        }
+        return null;
+    }
+
+    FetchRequest.Partition request(SourceCluster.Leader leader, int bytesMax, boolean withEpoch) {
+        int epoch = probe == null ? lastEpoch() : probe.epoch();
+        return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
+                .withFetchOffset(probe == null ? partition.log().endOffset() : probe.endOffset())
+                .withLastFetchedEpoch(withEpoch ? epoch : -1).withPartitionMaxBytes(bytesMax);
+    }
+
+    private int lastEpoch() {
+        if (agreedEpoch >= 0) return agreedEpoch;
+        int epoch = partition.log().epochAt(partition.log().endOffset() - 1);
+        return epoch >= 0 ? epoch : partition.log().latestEpoch();
+    }
+
+    /// Takes an answer without an error, and writes its batches.
+    ///
+    /// @return the epoch that this partition's own must exceed before it can go on; -1 if it does
+    int fetched(FetchResponse.Partition row) {
+        if (row.divergingEpoch().epoch() >= 0) {
+            diverged(new EpochEnd(row.divergingEpoch().epoch(), row.divergingEpoch().endOffset()));
+            return -1;
+        }
+        if (probe != null) {
+            agreesUpTo(probe);
+            return -1;
+        }
+        lag.heard(row.highWatermark(), nowMs());
+        try {
+            int epoch = row.records() == null || !row.records().hasRemaining() ? copied() : append(row.records());
+            if (state == State.COPYING && isCurrent()) followStart(row.logStartOffset());
+            return epoch;
+        } catch (Malformed wrong) {
+            stops("", "The source returned a corrupt batch: " + wrong.getMessage());
+            return -1;
+        }
+    }
+
+    private int append(ByteBuffer records) {
+        Log log = partition.log();
+        long end = log.endOffset();
+        long next = end;
+        long count = 0;
+        int epoch = -1;
+        boolean isCompacted = false;
+        for (Batches batches = new Batches().over(records); batches.next(); ) {
+            Batch batch = batches.batch();
+            isCompacted |= batch.baseOffset() > next || batch.recordCount() <= batch.lastOffsetDelta();
+            next = Math.max(next, batch.nextOffset());
+            count += Math.max(0, batch.recordCount());
+            epoch = Math.max(epoch, batch.leaderEpoch());
+        }
+        if (epoch >= partition.leaderEpoch()) {
+            waits(EPOCH_TOO_LOW);
+            return epoch;
+        }
+        if (!hasAllTombstones(isCompacted)) return -1;
+        int bytes = records.remaining();
+        Appended outcome = partition.appendForeign(records);
+        partition.shard().writeGathered();
+        if (!isCurrent()) return -1;
+        if (log.endOffset() > end) agreedEpoch = -1;
+        if (outcome instanceof Appended.Invalid invalid) {
+            stops("", "The source returned a batch that cannot be appended: " + invalid.reason());
+        } else if (outcome == Appended.Refused.NOT_CONTIGUOUS) {
+            stops("", "The source returned a batch that overlaps offset " + end + '.' + COPY_AGAIN);
+        } else if (log.endOffset() < next) {
+            waits("the disk is full");
+        } else {
+            partition.shard().traffic().written(topic(), bytes, count);
+            copied();
+        }
+        return -1;
+    }
+
+    private int copied() {
+        if (state == State.STOPPED) LOG.info("Mirror {} copies {} again", partition.mirror().name(), partition);
+        state = State.COPYING;
+        reason = "";
+        remedy = "";
+        lag.reached(partition.log().highWatermark());
+        if (partition.log().endOffset() >= lag.sourceEnd()) completeMs = partition.shard().wallMs();
+        return -1;
+    }
+
+    /// Compaction removes a tombstone or a transaction marker `delete.retention.ms` after it was written at the
+    /// earliest. If the mirror was behind for longer, it may hold a record whose end it will never see.
+    private boolean hasAllTombstones(boolean isCompacted) {
+        Log log = partition.log();
+        long nowMs = partition.shard().wallMs();
+        if (log.endOffset() == log.earliestOffset()) completeMs = nowMs;
+        if (!isCompacted || !log.settings().compacts()) return true;
+        long behindMs = nowMs - Math.max(completeMs, log.newestTimestamp());
+        if (behindMs <= log.settings().compaction().deleteRetentionMs()) return true;
+        String skip = MirrorProgress.SKIP + log.endOffset();
+        if (partition.mirror().accepts(index(), skip)) {
+            completeMs = nowMs;
+            return true;
+        }
+        stops(skip, "The source has compacted records from offset " + log.endOffset() + " on, and the mirror was"
+                + " behind for longer than delete.retention.ms. Deleted keys may stay here." + COPY_AGAIN);
+        return false;
+    }
+
+    private void followStart(long sourceStart) {
+        long start = Math.min(sourceStart, partition.log().highWatermark());
+        if (start > partition.log().earliestOffset()) partition.raiseStart(start);
+    }
+
+    /// The source's log has `theirs` where ours has a later epoch or more records (KIP-279).
+    private void diverged(EpochEnd theirs) {
+        EpochEnd ours = partition.log().endOfEpoch(theirs.epoch());
+        long upTo = Math.min(theirs.endOffset(), probe == null ? partition.log().endOffset() : probe.endOffset());
+        if (ours.epoch() < 0 || upTo < 0) waits("the source reports an epoch that this log does not know");
+        else if (ours.epoch() < theirs.epoch()) probe = new EpochEnd(ours.epoch(), Math.min(upTo, ours.endOffset()));
+        else agreesUpTo(new EpochEnd(theirs.epoch(), Math.min(upTo, ours.endOffset())));
+    }
+
+    private void agreesUpTo(EpochEnd common) {
+        probe = null;
+        if (common.endOffset() < partition.log().endOffset()) {
+            truncated(common.endOffset());
+        } else {
+            agreedEpoch = common.epoch();
+            resumesMs = nowMs() + RETRY_MS;
+        }
+    }
+
+    /// The source refused the offset, and has the records in `[start, end)`.
+    void outOfRange(long start, long end) {
+        long ours = partition.log().endOffset();
+        if (probe != null) agreesUpTo(probe);
+        else if (start > ours) overtaken(start);
+        else if (end < ours) truncated(end);
+        else waits("the source refuses offset " + ours);
+    }
+
+    private void overtaken(long start) {
+        long end = partition.log().endOffset();
+        String skip = MirrorProgress.SKIP + end;
+        // Streams deletes the records of a repartition topic as soon as it has processed them.
+        boolean isNoLoss = start <= partition.mirror().start(index()) || topic().endsWith("-repartition");
+        if (isNoLoss || partition.mirror().accepts(index(), skip)) {
+            LOG.info("Mirror {} moves {} from offset {} to the source's log start offset {}",
+                    partition.mirror().name(), partition, end, start);
+            assigned.truncateAsLeader(partition, start);
+        } else {
+            stops(skip, "The source deleted offsets " + end + " to " + (start - 1) + " before they were copied.");
+        }
+    }
+
+    private void truncated(long offset) {
+        Log log = partition.log();
+        String what = "Offsets " + offset + " to " + (log.endOffset() - 1) + " hold records that the source does not"
+                + " have.";
+        String cut = MirrorProgress.CUT + offset + ':' + lastEpoch();
+        long remoteEnd = log.settings().tiering().isOn() ? partition.tier().end() : 0;
+        if (remoteEnd < 0) {
+            waits("the end of remote storage is not known yet");
+        } else if (offset < Math.max(log.startOffset(), Math.max(remoteEnd, log.cleanEnd()))) {
+            stops("", what + " Some of them were compacted, deleted or uploaded, so the log cannot be truncated."
+                    + COPY_AGAIN);
+        } else if (partition.mirror().accepts(index(), cut)) {
+            LOG.warn("Mirror {} truncates {} from offset {} to {}, as an operator has accepted",
+                    partition.mirror().name(), partition, log.endOffset(), offset);
+            assigned.truncateAsLeader(partition, offset);
+        } else {
+            stops(cut, what);
+        }
+    }
+
+    /// Trouble that may pass does not hide a stop. Only an answer that lets the partition go on ends one.
+    void waits(String why) {
+        resumesMs = nowMs() + (state == State.STOPPED ? STOPPED_RETRY_MS : RETRY_MS);
+        if (state == State.STOPPED) return;
+        state = State.WAITING;
+        reason = why;
+    }
+
+    private void stops(String possibleRemedy, String why) {
+        if (state != State.STOPPED) LOG.warn("Mirror {} has stopped {}. {}", partition.mirror().name(), partition, why);
+        state = State.STOPPED;
+        remedy = possibleRemedy;
+        reason = why;
+        resumesMs = nowMs() + STOPPED_RETRY_MS;
+    }
+
+    /// Prepares a closing partition for local producers. Every leader does so again, because it cannot know how far
+    /// the one before it got. Nobody has written in between, as the topic is writable only after all are done.
+    void close() {
+        if (closedEnd >= 0 || !partition.mirror().isClosing()) return;
+        List<Producers.State> aborted = ForeignProducers.forget(partition);
+        if (aborted == null) return;
+        closedEnd = partition.log().endOffset();
+        for (Producers.State each : aborted) {
+            LOG.warn("Mirror {} aborted the open transaction of producer {} from offset {} of {}",
+                    partition.mirror().name(), each.producerId(), each.transactionStart(), partition);
+        }
+    }
+
+    /// @param mirror null if the topic's mirror is not defined
+    MirrorProgress progress(MirrorDefinition mirror) {
+        Log log = partition.log();
+        long end = log.highWatermark();
+        State shown = state;
+        String why = reason;
+        if (partition.mirror().isClosing()) {
+            shown = closedEnd >= 0 && end >= closedEnd ? State.CLOSED : State.CLOSING;
+            why = "";
+        } else if (mirror == null) {
+            shown = State.STOPPED;
+            why = "The mirror is not defined.";
+        } else if (state != State.STOPPED && !mirror.phase().copies()) {
+            shown = State.PAUSED;
+            why = "";
+        } else if (state == State.COPYING && !hasFollowersAt(end)) {
+            shown = State.WAITING;
+            why = "the followers here have not fetched yet";
+        }
+        lag.reached(end);
+        return new MirrorProgress(partition.mirror().name(), topic(), index(), shown, log.earliestOffset(), end,
+                log.lastStableOffset(), lag.sourceEnd(), lag.heardMsAgo(nowMs()), lagMs(end), remedy, why);
+    }
+
+    /// After a jump to the source's log start, the high watermark is there before the followers are.
+    private boolean hasFollowersAt(long offset) {
+        for (int each : partition.leading().replicas().isr()) {
+            if (partition.leading().endOffsetOf(each) < offset) return false;
+        }
+        return true;
+    }
+
+    /// Until this leader has been level with the source once, the age of the newest record has to do.
+    private long lagMs(long end) {
+        if (lag.isLevel(end, nowMs())) return 0;
+        long measured = lag.levelMsAgo(nowMs());
+        if (measured >= 0) return measured;
+        long newest = lag.sourceEnd() > end ? partition.log().newestTimestamp() : -1;
+        return newest < 0 ? -1 : Math.max(0, partition.shard().wallMs() - newest);
+    }
+}

@@ -1,0 +1,241 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.base.Network;
+import moldau.base.World;
+import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Settings;
+import moldau.base.tls.TlsIdentity;
+import moldau.base.tls.TlsNetwork;
+import moldau.broker.remote.Peers;
+import moldau.log.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.conversation.Link;
+import moldau.wire.message.ListOffsetsRequest;
+import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.sasl.Credentials;
+import moldau.wire.sasl.SaslNetwork;
+
+/// The source of one mirror as one event loop sees it: its brokers, its topics and their leaders.
+///
+/// Any broker of the source may be cut off from the others and answer with old metadata. So the brokers are asked in
+/// turn, and of two answers about a partition the one with the higher leader epoch counts.
+final class SourceCluster implements BrokerCalls {
+    static final int ANSWER_MS = 10_000;
+    static final long LATEST = -1;
+    static final long EARLIEST = -2;
+    /// A topic is gone when so many answers in a row do not have it.
+    private static final int MISSES_MAX = 3;
+
+    private final MirrorDefinition definition;
+    private final Link.Way way;
+    private final Peers peers;
+    private final Map<Integer, Endpoint> brokers = new TreeMap<>();
+    private final Map<String, Topic> topics = new TreeMap<>();
+    private int turn;
+
+    record Leader(int broker, int epoch) {}
+
+    /// @param id empty if the source has no topic ids
+    /// @param misses how many answers in a row did not have the topic
+    /// @param error why they did not
+    record Topic(String name, String id, boolean isInternal, Map<Integer, Leader> leaders, int misses, short error) {
+        boolean isGone() {
+            return misses >= MISSES_MAX;
+        }
+    }
+
+    /// @throws IllegalArgumentException if the mirror's security settings cannot be used
+    SourceCluster(World world, Loop loop, MirrorDefinition definition) {
+        this.definition = definition;
+        this.way = new Link.Way(network(world, definition.client()), loop, world.clock(),
+                "moldau-mirror-" + definition.name(), ANSWER_MS);
+        this.peers = new Peers(way);
+    }
+
+    private static Network network(World world, Map<String, String> client) {
+        String protocol = client.getOrDefault("security.protocol", "PLAINTEXT").toUpperCase(Locale.ROOT);
+        if (!List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").contains(protocol)) {
+            throw new IllegalArgumentException("security.protocol is not valid");
+        }
+        Settings settings = Settings.parse(SecuritySettings.TABLE, client).orThrow();
+        Network network = world.network();
+        if (protocol.endsWith("SSL")) {
+            TlsIdentity identity = TlsIdentity.read(settings, world::file, TlsIdentity.ClientCertificate.NONE);
+            network = new TlsNetwork(network, world.clock(), world.work(), identity, (_, _) -> {});
+        }
+        if (!protocol.startsWith("SASL")) return network;
+        // Without this check, the broker would present the credentials of its own JAAS file to the source.
+        if (!client.containsKey("sasl.jaas.config") && !"OAUTHBEARER".equals(client.get("sasl.mechanism"))) {
+            throw new IllegalArgumentException("sasl.jaas.config is missing");
+        }
+        return new SaslNetwork(network, world, Credentials.of(world, settings));
+    }
+
+    /// Whether these connections still serve a mirror that has changed.
+    boolean serves(MirrorDefinition changed) {
+        return changed.source().equals(definition.source()) && changed.client().equals(definition.client());
+    }
+
+    Link.Way way() {
+        return way;
+    }
+
+    /// @return null if it is not known
+    Endpoint endpoint(int broker) {
+        return brokers.get(broker);
+    }
+
+    @Override
+    public Collection<Integer> brokers() {
+        return List.copyOf(brokers.keySet());
+    }
+
+    /// @return null if nothing is known of it yet
+    Topic topic(String name) {
+        return topics.get(name);
+    }
+
+    /// Returns the topics that the source has.
+    List<Topic> topics() {
+        return topics.values().stream().filter(each -> each.misses() == 0).toList();
+    }
+
+    /// Asks the next broker for metadata.
+    ///
+    /// @param names null for all topics
+    CompletableFuture<Void> refresh(Collection<String> names) {
+        return refresh(next(), names);
+    }
+
+    /// Asks every broker about all topics, so that no newer leader is overlooked.
+    CompletableFuture<Void> refreshEverywhere() {
+        return Steps.each(List.copyOf(brokers.values()), Integer.MAX_VALUE, at -> refresh(at, null));
+    }
+
+    private Endpoint next() {
+        var all = new ArrayList<>(brokers.values());
+        // The configured addresses may be dead by now, so only one of them gets a turn in each round.
+        int round = turn / (all.size() + 1);
+        all.add(definition.source().get(round % definition.source().size()));
+        Endpoint at = all.get(turn % all.size());
+        turn = (turn + 1) & Integer.MAX_VALUE;
+        return at;
+    }
+
+    private CompletableFuture<Void> refresh(Endpoint at, Collection<String> names) {
+        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(
+                names == null ? null : names.stream().map(MetadataRequest.Topic.DEFAULT::withName).toList());
+        return BrokerCalls.call(peers.at(at), request, Short.MAX_VALUE, MetadataResponse.class)
+                .thenAccept(answer -> learn(answer, names));
+    }
+
+    private void learn(MetadataResponse answer, Collection<String> asked) {
+        MirrorFailure.check(answer.errorCode(), "the source's metadata");
+        if (answer.brokers().isEmpty()) throw new MirrorFailure("the source names no broker");
+        brokers.clear();
+        for (MetadataResponse.Broker each : answer.brokers()) {
+            if (each.port() < 1 || each.port() > 0xffff) throw new MirrorFailure("the source names no valid port");
+            brokers.put(each.nodeId(), new Endpoint(each.host(), each.port()));
+        }
+        var unseen = new TreeSet<>(topics.keySet());
+        for (MetadataResponse.Topic each : answer.topics()) {
+            if (each.name() == null) continue;
+            unseen.remove(each.name());
+            if (each.errorCode() == Errors.NONE) learn(each);
+            else missed(each.name(), each.errorCode());
+        }
+        if (asked != null) return;
+        for (String each : unseen) {
+            if (topics.get(each).isGone()) topics.remove(each);
+            else missed(each, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+    }
+
+    private void learn(MetadataResponse.Topic heard) {
+        String id = heard.topicId().isZero() ? "" : heard.topicId().toString();
+        Topic known = topics.get(heard.name());
+        boolean isSame = known != null && known.id().equals(id) && !known.isGone();
+        Map<Integer, Leader> leaders = isSame ? known.leaders() : new TreeMap<>();
+        for (MetadataResponse.Partition each : heard.partitions()) {
+            leaders.merge(each.partitionIndex(), new Leader(each.leaderId(), each.leaderEpoch()),
+                    (was, now) -> now.epoch() >= was.epoch() ? now : was);
+        }
+        topics.put(heard.name(), new Topic(heard.name(), id, heard.isInternal(), leaders, 0, Errors.NONE));
+    }
+
+    private void missed(String name, short error) {
+        Topic known = topics.getOrDefault(name, new Topic(name, "", false, new TreeMap<>(), 0, error));
+        topics.put(name, new Topic(name, known.id(), known.isInternal(), known.leaders(),
+                Math.min(MISSES_MAX, known.misses() + 1), error));
+    }
+
+    @Override
+    public <A extends Response> CompletableFuture<A> ask(int broker, Request request, int versionMax, Class<A> type) {
+        Endpoint at = brokers.get(broker);
+        return at == null ? CompletableFuture.failedFuture(new MirrorFailure("the source has no broker " + broker))
+                : BrokerCalls.call(peers.at(at), request, versionMax, type);
+    }
+
+    <A extends Response> CompletableFuture<A> askAny(Request request, Class<A> type) {
+        return BrokerCalls.call(peers.at(next()), request, Short.MAX_VALUE, type);
+    }
+
+    /// Asks the leaders for [#EARLIEST] or [#LATEST]. A partition that gives no answer is left out.
+    ///
+    /// @param problems gets the reason for each that is left out
+    CompletableFuture<Map<TopicPartition, Long>> offsets(
+            Collection<TopicPartition> partitions, long which, Consumer<String> problems) {
+        var byLeader = new TreeMap<Integer, Map<String, List<ListOffsetsRequest.Partition>>>();
+        for (TopicPartition each : partitions) {
+            Topic topic = topics.get(each.topic());
+            Leader leader = topic == null ? null : topic.leaders().get(each.partition());
+            if (leader == null || leader.broker() < 0) {
+                problems.accept(each + " has no leader at the source");
+                continue;
+            }
+            byLeader.computeIfAbsent(leader.broker(), _ -> new TreeMap<>())
+                    .computeIfAbsent(each.topic(), _ -> new ArrayList<>())
+                    .add(new ListOffsetsRequest.Partition(each.partition(), leader.epoch(), which));
+        }
+        var found = new HashMap<TopicPartition, Long>();
+        return Steps.each(byLeader.keySet(), Integer.MAX_VALUE, broker -> {
+            var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTimeoutMs(ANSWER_MS)
+                    .withTopics(byLeader.get(broker).entrySet().stream()
+                            .map(each -> new ListOffsetsRequest.Topic(each.getKey(), each.getValue())).toList());
+            return Steps.noting(ask(broker, request, ListOffsetsResponse.class)
+                    .thenAccept(answer -> collect(answer, found, problems)), problems);
+        }).thenApply(_ -> found);
+    }
+
+    private static void collect(
+            ListOffsetsResponse answer, Map<TopicPartition, Long> found, Consumer<String> problems) {
+        for (ListOffsetsResponse.Topic topic : answer.topics()) {
+            for (ListOffsetsResponse.Partition row : topic.partitions()) {
+                var name = new TopicPartition(topic.name(), row.partitionIndex());
+                if (row.errorCode() == Errors.NONE && row.offset() >= 0) found.put(name, row.offset());
+                else problems.accept(MirrorFailure.text(row.errorCode(), name + " at the source", null));
+            }
+        }
+    }
+
+    void close() {
+        peers.close();
+    }
+}

@@ -1,0 +1,297 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.base.Printable;
+import moldau.base.fault.DiskFault;
+import moldau.broker.partition.Shard;
+import moldau.broker.remote.Peers;
+import moldau.broker.remote.Portion;
+import moldau.log.TopicPartition;
+import moldau.state.cluster.ConfigResource;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.conversation.Link;
+import moldau.wire.conversation.Silence;
+import moldau.wire.message.Api;
+import moldau.wire.message.FetchRequest;
+import moldau.wire.message.FetchResponse;
+import moldau.wire.message.Response;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.TopicMirror;
+
+/// Fetches for the partitions of one mirror that one event loop leads, with one request at a time for each broker of
+/// the source. It fetches as a consumer does, up to the high watermark and including open transactions.
+final class SourceFetcher {
+    private static final int WAIT_MS = 250;
+    private static final int ANSWER_MS = 30_000;
+    private static final int ANSWER_BYTES = 4 << 20;
+    private static final int PARTITION_BYTES = 1 << 20;
+    private static final int THROTTLED_BYTES_MIN = 1 << 10;
+    private static final int EPOCHS_SINCE = 12;
+    private static final int IDS_SINCE = 13;
+    private static final long REFRESH_MS = 2_000;
+    private static final long URGENT_REFRESH_MS = 250;
+    private static final long HELD_NANOS = 20_000_000L;
+    /// Each raise makes all partitions of a topic change their epoch, so it leaves room for some elections.
+    private static final int EPOCH_ROOM = 10;
+
+    private final Shard shard;
+    private final MirrorBoard board;
+    private final TargetCluster target;
+    private final SourceCluster source;
+    private final Peers fetches;
+    private final Portion portion = new Portion(ANSWER_BYTES);
+    /// Those that got records last come last, so that all get their share of a full answer.
+    private final Set<MirroredPartition> partitions = new LinkedHashSet<>();
+    private final Map<Integer, Fetch> underWay = new TreeMap<>();
+    private final Set<String> raising = new TreeSet<>();
+    private MirrorDefinition mirror;
+    private long refreshedMs = Long.MIN_VALUE / 2;
+    private boolean isRefreshUrgent = true;
+    private String unreachable = "";
+    private boolean willSend;
+    private boolean isClosed;
+
+    SourceFetcher(Shard shard, MirrorBoard board, TargetCluster target, SourceCluster source, MirrorDefinition mirror) {
+        this.shard = shard;
+        this.board = board;
+        this.target = target;
+        this.source = source;
+        this.fetches = new Peers(source.way());
+        this.mirror = mirror;
+    }
+
+    /// @return false if the change needs other connections
+    boolean adopts(MirrorDefinition changed) {
+        if (!changed.phase().copies() || !source.serves(changed)) return false;
+        mirror = changed;
+        return true;
+    }
+
+    void add(MirroredPartition partition) {
+        partitions.add(partition);
+    }
+
+    void tick() {
+        partitions.removeIf(each -> !each.isCurrent());
+        long nowMs = shard.clock().nowMs();
+        if (!partitions.isEmpty() && nowMs - refreshedMs >= (isRefreshUrgent ? URGENT_REFRESH_MS : REFRESH_MS)) {
+            refreshedMs = nowMs;
+            isRefreshUrgent = false;
+            var topics = new TreeSet<String>();
+            for (MirroredPartition each : partitions) topics.add(each.topic());
+            Steps.finish(Steps.noting(source.refresh(topics).thenRun(this::refreshed), why -> unreachable = why),
+                    shard.loop());
+        }
+        send();
+    }
+
+    private void refreshed() {
+        unreachable = "";
+        // A fetch from a leader that has died may not end for long, and its partitions need not wait for that.
+        for (MirroredPartition each : partitions) {
+            SourceCluster.Topic topic = source.topic(each.topic());
+            SourceCluster.Leader leader = topic == null ? null : topic.leaders().get(each.index());
+            if (each.fetch instanceof Fetch sent && leader != null && leader.broker() != sent.broker) each.fetch = null;
+        }
+        sendIn(0);
+    }
+
+    private void sendIn(long nanos) {
+        if (willSend) return;
+        willSend = true;
+        shard.loop().at(shard.clock().nowNanos() + nanos, () -> {
+            willSend = false;
+            send();
+        });
+    }
+
+    private void send() {
+        if (isClosed) return;
+        if (!board.charge(mirror, 0, shard.clock().nowNanos())) {
+            sendIn(HELD_NANOS);
+            return;
+        }
+        var ready = new TreeMap<Integer, Map<MirroredPartition, SourceCluster.Leader>>();
+        for (MirroredPartition each : partitions) {
+            if (!each.isCurrent() || !mayFetch(each)) continue;
+            SourceCluster.Topic topic = source.topic(each.topic());
+            if (topic == null && !unreachable.isEmpty()) each.waits(unreachable);
+            SourceCluster.Leader leader = topic == null ? null : each.route(topic);
+            if (leader == null || source.endpoint(leader.broker()) == null) {
+                isRefreshUrgent = true;
+                if (leader != null) each.waits("the source does not name the address of broker " + leader.broker());
+            } else if (leader.epoch() >= each.partition.leaderEpoch()) {
+                each.waits(MirroredPartition.EPOCH_TOO_LOW);
+                raiseEpoch(each, leader.epoch());
+            } else if (!underWay.containsKey(leader.broker())) {
+                ready.computeIfAbsent(leader.broker(), _ -> new LinkedHashMap<>()).put(each, leader);
+            }
+        }
+        ready.forEach((broker, its) -> new Fetch(broker).send(its));
+    }
+
+    private boolean mayFetch(MirroredPartition one) {
+        try {
+            return one.mayFetch();
+        } catch (DiskFault fault) {
+            shard.broken(one.partition, fault);
+            return false;
+        }
+    }
+
+    /// One request and its answer.
+    private final class Fetch implements Link.Reply {
+        private final int broker;
+        /// By the topic's name and by its id at the source, each followed by the partition's number.
+        private final Map<String, MirroredPartition> byKey = new HashMap<>();
+        private final List<MirroredPartition> asked = new ArrayList<>();
+
+        Fetch(int broker) {
+            this.broker = broker;
+        }
+
+        void send(Map<MirroredPartition, SourceCluster.Leader> leaders) {
+            Link link = fetches.at(source.endpoint(broker));
+            var offer = link.versions() == null ? null : link.versions().get(Api.FETCH);
+            boolean hasEpochs = offer == null || offer.maxVersion() >= EPOCHS_SINCE;
+            int bytes = mirror.bytesPerSecond() == 0 ? portion.bytes()
+                    : (int) Math.min(portion.bytes(), Math.max(THROTTLED_BYTES_MIN, mirror.bytesPerSecond() / 4));
+            boolean hasIds = true;
+            var topics = new ArrayList<FetchRequest.Topic>();
+            List<FetchRequest.Partition> rows = null;
+            for (var each : leaders.entrySet()) {
+                MirroredPartition one = each.getKey();
+                Uuid id = id(one);
+                hasIds &= !id.isZero();
+                if (rows == null || !topics.getLast().topic().equals(one.topic())) {
+                    rows = new ArrayList<>();
+                    topics.add(new FetchRequest.Topic(one.topic(), id, rows));
+                }
+                rows.add(one.request(each.getValue(), Math.min(bytes, PARTITION_BYTES), hasEpochs));
+                one.fetch = this;
+                asked.add(one);
+                byKey.put(one.topic() + ' ' + one.index(), one);
+                byKey.put(id + "/" + one.index(), one);
+            }
+            underWay.put(broker, this);
+            var request = FetchRequest.DEFAULT.withMaxWaitMs(WAIT_MS).withMinBytes(1).withMaxBytes(bytes)
+                    .withTopics(topics);
+            link.ask(request, hasIds ? Short.MAX_VALUE : IDS_SINCE - 1, ANSWER_MS, this);
+        }
+
+        /// The id that the source's metadata gave. [MirroredPartition#route] has compared it with the expected one.
+        private Uuid id(MirroredPartition of) {
+            String id = source.topic(of.topic()).id();
+            return id.isEmpty() ? Uuid.ZERO : Uuid.parse(id);
+        }
+
+        @Override
+        public void answered(Response response, int version) {
+            if (isClosed) return;
+            var answer = (FetchResponse) response;
+            if (answer.errorCode() != Errors.NONE) {
+                failed(MirrorFailure.text(answer.errorCode(), "the source refuses to fetch", null));
+                return;
+            }
+            portion.arrived();
+            for (FetchResponse.Topic topic : answer.responses()) {
+                String prefix = version >= IDS_SINCE ? topic.topicId() + "/" : topic.topic() + ' ';
+                for (FetchResponse.Partition row : topic.partitions()) {
+                    MirroredPartition of = byKey.get(prefix + row.partitionIndex());
+                    if (of == null || of.fetch != this || !of.isCurrent()) continue;
+                    of.fetch = null;
+                    take(of, row);
+                }
+            }
+            end(0);
+        }
+
+        @Override
+        public void unanswered(Silence why) {
+            if (isClosed) return;
+            portion.missed();
+            failed(Printable.escape(why.why()));
+        }
+
+        private void failed(String why) {
+            isRefreshUrgent = true;
+            for (MirroredPartition each : asked) if (each.fetch == this && each.isCurrent()) each.waits(why);
+            end(HELD_NANOS);
+        }
+
+        private void end(long pauseNanos) {
+            for (MirroredPartition each : asked) if (each.fetch == this) each.fetch = null;
+            underWay.remove(broker);
+            if (pauseNanos == 0) shard.loop().atTurnEnd(SourceFetcher.this::send);
+            else sendIn(pauseNanos);
+        }
+    }
+
+    private void take(MirroredPartition of, FetchResponse.Partition row) {
+        if (row.errorCode() == Errors.OFFSET_OUT_OF_RANGE) {
+            askRange(of);
+        } else if (row.errorCode() != Errors.NONE) {
+            isRefreshUrgent = true;
+            of.waits(MirrorFailure.text(row.errorCode(), "the source refuses to fetch", null));
+        } else {
+            int bytes = row.records() == null ? 0 : row.records().remaining();
+            if (bytes > 0 && partitions.remove(of)) partitions.add(of);
+            board.charge(mirror, bytes, shard.clock().nowNanos());
+            try {
+                int epoch = of.fetched(row);
+                if (epoch >= 0) raiseEpoch(of, epoch);
+            } catch (DiskFault fault) {
+                shard.broken(of.partition, fault);
+            }
+        }
+    }
+
+    private void askRange(MirroredPartition of) {
+        var question = new Object();
+        of.fetch = question;
+        TopicPartition name = of.partition.name();
+        String id = source.topic(of.topic()).id();
+        var problems = new ArrayList<String>();
+        Steps.finish(source.offsets(List.of(name), SourceCluster.EARLIEST, problems::add).thenAcceptBoth(
+                source.offsets(List.of(name), SourceCluster.LATEST, problems::add), (starts, ends) -> {
+                    if (isClosed || of.fetch != question || !of.isCurrent()) return;
+                    of.fetch = null;
+                    boolean isKnown = starts.containsKey(name) && ends.containsKey(name)
+                            && source.topic(of.topic()).id().equals(id);
+                    try {
+                        if (isKnown) of.outOfRange(starts.get(name), ends.get(name));
+                        else of.waits(problems.isEmpty() ? "the source did not return offsets" : problems.getFirst());
+                    } catch (DiskFault fault) {
+                        shard.broken(of.partition, fault);
+                    }
+                }), shard.loop());
+    }
+
+    private void raiseEpoch(MirroredPartition of, int sourceEpoch) {
+        if (!raising.add(of.topic())) return;
+        long wanted = (long) sourceEpoch + EPOCH_ROOM;
+        for (SourceCluster.Leader each : source.topic(of.topic()).leaders().values()) {
+            wanted = Math.max(wanted, (long) each.epoch() + EPOCH_ROOM);
+        }
+        var raised = target.alter(ConfigResource.topic(of.topic()), Map.of(TopicMirror.EPOCH_MIN, "" + wanted));
+        Steps.finish(Steps.noting(raised, why -> {
+            if (of.isCurrent()) of.waits(why);
+        }).thenRun(() -> raising.remove(of.topic())), shard.loop());
+    }
+
+    void close() {
+        isClosed = true;
+        for (MirroredPartition each : partitions) each.fetch = null;
+        fetches.close();
+        source.close();
+    }
+}

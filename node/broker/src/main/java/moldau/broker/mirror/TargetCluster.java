@@ -1,0 +1,143 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import moldau.base.Endpoint;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.coordinator.Brokers;
+import moldau.broker.partition.Shard;
+import moldau.broker.remote.Peers;
+import moldau.log.TopicPartition;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.Sorted;
+import moldau.state.cluster.TopicImage;
+import moldau.wire.Errors;
+import moldau.wire.conversation.Link;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.MirrorReport;
+import moldau.wire.mirror.TopicMirror;
+
+/// This cluster, as the managers of mirrors and the leaders of mirrored partitions use it from one event loop.
+final class TargetCluster implements BrokerCalls {
+    private final Brokers.Self self;
+    private final Shard shard;
+    private final ControllerChannel controller;
+    private final Peers peers;
+
+    TargetCluster(Brokers.Self self, Shard shard, ControllerChannel controller) {
+        this.self = self;
+        this.shard = shard;
+        this.controller = controller;
+        this.peers = new Peers(new Link.Way(self.network(), shard.loop(), shard.clock(),
+                "broker-" + self.id() + "-mirrors", SourceCluster.ANSWER_MS));
+    }
+
+    int self() {
+        return self.id();
+    }
+
+    ClusterImage image() {
+        return shard.image();
+    }
+
+    Sorted<String, String> settings(String topic) {
+        return image().config(ConfigResource.topic(topic));
+    }
+
+    /// @return null if the topic is not mirrored
+    TopicMirror mirrorOf(String topic) {
+        return TopicMirror.of(settings(topic)::get);
+    }
+
+    List<TopicImage> topicsOf(String mirror) {
+        var found = new ArrayList<TopicImage>();
+        for (var each : image().topics()) {
+            if (mirror.equals(settings(each.getKey()).get(TopicMirror.NAME))) found.add(each.getValue());
+        }
+        return found;
+    }
+
+    @Override
+    public Collection<Integer> brokers() {
+        var running = new ArrayList<Integer>();
+        for (var each : image().brokers()) if (!each.getValue().fenced()) running.add(each.getKey());
+        return running;
+    }
+
+    @Override
+    public <A extends Response> CompletableFuture<A> ask(int broker, Request request, int versionMax, Class<A> type) {
+        BrokerImage image = image().broker(broker);
+        BrokerImage.Listener at = image == null ? null : image.listener(self.listener());
+        return at == null ? CompletableFuture.failedFuture(new MirrorFailure("broker " + broker + " is not known"))
+                : BrokerCalls.call(peers.at(new Endpoint(at.host(), at.port())), request, versionMax, type);
+    }
+
+    <A extends Response> CompletableFuture<A> askController(Request request, Class<A> type) {
+        var future = new CompletableFuture<A>();
+        controller.ask(request, request.api().versionMax(), shard.loop(), answer -> future.complete(type.cast(answer)));
+        return future;
+    }
+
+    /// @param changes a null value removes the setting
+    CompletableFuture<Void> alter(ConfigResource resource, Map<String, String> changes) {
+        var rows = new ArrayList<IncrementalAlterConfigsRequest.Config>();
+        changes.forEach((key, value) ->
+                rows.add(new IncrementalAlterConfigsRequest.Config(key, (byte) (value == null ? 1 : 0), value)));
+        var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(
+                List.of(new IncrementalAlterConfigsRequest.Resource(resource.type(), resource.name(), rows)));
+        return askController(request, IncrementalAlterConfigsResponse.class).thenAccept(answer -> {
+            for (var each : answer.responses()) {
+                if (each.errorCode() == Errors.NONE) continue;
+                String what = resource.name().isEmpty() ? "the mirror" : "topic " + resource.name();
+                throw new MirrorFailure(
+                        MirrorFailure.text(each.errorCode(), "cannot change " + what, each.errorMessage()));
+            }
+        });
+    }
+
+    /// Moves the mirror on, unless somebody else has moved it since `from`.
+    CompletableFuture<Void> advance(MirrorDefinition from, MirrorPhase to) {
+        return alter(ConfigResource.ALL_BROKERS,
+                Map.of(MirrorDefinition.key(from.name(), MirrorDefinition.STATE), from.next(to)));
+    }
+
+    /// Asks the leaders how far the partitions of a mirror are. Those of a broker that does not answer are left out.
+    CompletableFuture<Map<TopicPartition, MirrorProgress>> progress(String mirror, Consumer<String> problems) {
+        var found = new HashMap<TopicPartition, MirrorProgress>();
+        return Steps.each(brokers(), Integer.MAX_VALUE, broker -> Steps.noting(
+                ask(broker, MirrorReport.request(broker), DescribeConfigsResponse.class).thenAccept(answer -> {
+                    for (DescribeConfigsResponse.Resource result : answer.results()) {
+                        MirrorFailure.check(result.errorCode(), "the status of broker " + broker);
+                        for (MirrorProgress each : MirrorReport.decode(result.configs()).partitions()) {
+                            if (!each.mirror().equals(mirror) || !leads(broker, each)) continue;
+                            found.put(new TopicPartition(each.topic(), each.partition()), each);
+                        }
+                    }
+                }), problems)).thenApply(_ -> found);
+    }
+
+    private boolean leads(int broker, MirrorProgress progress) {
+        TopicImage topic = image().topic(progress.topic());
+        PartitionImage partition = topic == null ? null : topic.partition(progress.partition());
+        return partition != null && partition.leader() == broker;
+    }
+
+    void close() {
+        peers.close();
+    }
+}

@@ -1,0 +1,79 @@
+/* Mirrors: how far each topic is behind its source, and what is not copied. Hidden while there is no mirror. */
+import { h } from './dom.js';
+import { fmt, name } from './format.js';
+import { post, watch } from './api.js';
+import { moldau } from './commands.js';
+import { confirm, counted } from './change.js';
+import { redraw } from './rows.js';
+
+const ACTIONS = {
+  pause: ['Pause', 'Nothing is copied until you resume the mirror. The source may delete records meanwhile.'],
+  resume: ['Resume', 'The mirror copies, and its topics stay read-only.'],
+  promote: [
+    'Promote',
+    'Stop all applications at the source first. When the source stands still and everything is copied, ' +
+      'the mirror ends and its topics become writable here. This cannot be undone.',
+  ],
+};
+const OFFERED = { running: ['pause', 'promote'], paused: ['resume', 'promote'], promoting: ['resume'] };
+const TONES = { stopped: '.bad', waiting: '.warn', unknown: '.warn', problem: '.bad' };
+
+function button(mirror, action, done) {
+  const [act, lead] = ACTIONS[action];
+  const ask = () =>
+    confirm({
+      title: `${act} mirror ${mirror.name}?`,
+      lead,
+      shows: [],
+      shell: moldau(`mirror ${action}`, mirror.name),
+      act,
+      done,
+      run: () =>
+        post('/api/mirrors/change', { name: mirror.name, action }).then(() => 'The mirror was changed'),
+    });
+  return h(
+    'button.btn.tiny',
+    { 'data-row': true, 'data-key': `${action} ${mirror.name}`, onclick: ask },
+    `${act}…`,
+  );
+}
+
+const lag = (it) =>
+  `${it.lag === undefined ? 'unknown lag' : counted(it.lag, 'record')}` +
+  `${it.lagMs === undefined ? '' : `, ${fmt.span(it.lagMs / 1000)}`}`;
+
+const topic = (it) =>
+  h(
+    'div.lv',
+    {},
+    name(it.topic, 12),
+    h(`span${TONES[it.state] ?? '.faint'}`, {}, it.state),
+    h('span.cut.faint', { title: it.reason }, it.reason),
+    h('span.v.soft', {}, lag(it)),
+  );
+
+const note = ({ kind, text }) => h(`p${TONES[kind] ?? '.faint'}`, {}, `${kind}: ${text}`);
+
+export function watchMirrors(section, box) {
+  const mirror = (it) =>
+    h(
+      'div.few',
+      {},
+      h(
+        'div.lv',
+        {},
+        h('b', {}, it.name),
+        h('span.cut.faint', {}, `from ${it.source}`),
+        h('span.v', {}, it.phase),
+        (OFFERED[it.phase] ?? []).map((action) => button(it, action, look)),
+      ),
+      it.topics.map(topic),
+      it.topicCount > it.topics.length &&
+        h('p.faint', {}, `And ${counted(it.topicCount - it.topics.length, 'more topic')}.`),
+      it.notes.map(note),
+    );
+  const look = watch('/api/mirrors', 3000, ({ mirrors = [] }) => {
+    section.hidden = mirrors.length === 0;
+    redraw(box, ...mirrors.map(mirror));
+  });
+}

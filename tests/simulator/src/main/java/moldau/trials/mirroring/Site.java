@@ -1,0 +1,146 @@
+package moldau.trials.mirroring;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.base.Endpoint;
+import moldau.base.LogDir;
+import moldau.base.sim.Chance;
+import moldau.base.sim.SimHost;
+import moldau.base.sim.SimWorld;
+import moldau.base.sim.Universe;
+import moldau.broker.Node;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.Format;
+import moldau.client.TopicPartition;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
+import moldau.wire.Uuid;
+import moldau.wire.mirror.MirrorDefinition;
+
+/// One of the two clusters: up to three brokers, of which the first is also the controller.
+final class Site {
+    private static final LogDir DIR = new LogDir("/data");
+    private static final int PORT = 9092;
+    private static final long RESTART_NANOS = 1_000_000_000L;
+
+    final String name;
+    final int brokers;
+    /// Whether acknowledged records are on the disks, so that machines may lose power.
+    final boolean flushes;
+
+    private final Universe universe;
+    private final Node[] nodes;
+    private final int loops;
+    private ClusterImage image = ClusterImage.EMPTY;
+    private long imageEnd = -1;
+
+    Site(Universe universe, String name) {
+        var chance = new Chance(universe.seed(), name, 0);
+        this.universe = universe;
+        this.name = name;
+        this.brokers = 1 + chance.below(3);
+        this.flushes = chance.below(2) == 0;
+        this.loops = 1 + chance.below(2);
+        this.nodes = new Node[brokers + 1];
+    }
+
+    SimHost host(int id) {
+        return universe.host(name + id);
+    }
+
+    Endpoint endpoint(int id) {
+        return new Endpoint(name + id, PORT);
+    }
+
+    String bootstrap() {
+        return IntStream.rangeClosed(1, brokers).mapToObj(id -> endpoint(id).toString())
+                .collect(Collectors.joining(","));
+    }
+
+    boolean isUp(int id) {
+        return host(id).life() != null && host(id).life().isAlive();
+    }
+
+    void start(int id) {
+        if (isUp(id)) return;
+        SimWorld world = host(id).boot(loops);
+        var directories = new Directories(world, List.of(DIR), DIR);
+        if (directories.isUnformatted()) {
+            new Format(world, new Format.Wish(new Uuid(name.hashCode(), 1).toString(), id, false,
+                    Format.Quorum.None.ELSEWHERE, List.of(), true)).run(directories);
+        }
+        nodes[id] = Node.launch(world, settings(id), "");
+        Runnable restart = () -> universe.after(RESTART_NANOS, () -> {
+            if (host(id).life() != world || !world.isAlive()) return;
+            host(id).kill();
+            start(id);
+        });
+        nodes[id].broken().thenRun(restart);
+        nodes[id].ready().whenComplete((_, refused) -> {
+            if (refused != null) restart.run();
+        });
+    }
+
+    private NodeSettings settings(int id) {
+        var all = new TreeMap<String, String>();
+        all.put("node.id", "" + id);
+        all.put("process.roles", id == 1 ? "broker,controller" : "broker");
+        all.put("listeners", "PLAINTEXT://" + endpoint(id) + (id == 1 ? ",CONTROLLER://" + name + "1:9093" : ""));
+        all.put("controller.listener.names", "CONTROLLER");
+        all.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        all.put("controller.quorum.voters", "1@" + name + "1:9093");
+        all.put("log.dirs", DIR.path());
+        all.put("moldau.durability", flushes ? "fsync" : "replicated");
+        all.put("auto.create.topics.enable", "false");
+        for (String each : List.of("default", "offsets.topic", "transaction.state.log")) {
+            all.put(each + ".replication.factor", "" + brokers);
+        }
+        all.put("min.insync.replicas", "" + Math.max(1, brokers - 1));
+        all.put("transaction.state.log.min.isr", "" + Math.max(1, brokers - 1));
+        all.put("offsets.topic.num.partitions", "2");
+        all.put("transaction.state.log.num.partitions", "1");
+        all.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000");
+        all.put("broker.heartbeat.interval.ms", "500");
+        all.put("broker.session.timeout.ms", "2000");
+        all.put("replica.lag.time.max.ms", "3000");
+        all.put("log.initial.task.delay.ms", "500");
+        all.put("log.retention.check.interval.ms", "2000");
+        all.put("log.cleaner.backoff.ms", "1000");
+        return switch (NodeSettings.read(all)) {
+            case NodeSettings.Read.Good good -> good.node();
+            case NodeSettings.Read.Bad bad -> throw new IllegalArgumentException(bad.message());
+        };
+    }
+
+    /// Returns the newest metadata that any node has had.
+    ClusterImage image() {
+        for (int id = 1; id <= brokers; id++) {
+            if (!isUp(id) || nodes[id].image() == null || nodes[id].imageEnd() <= imageEnd) continue;
+            image = nodes[id].image();
+            imageEnd = nodes[id].imageEnd();
+        }
+        return image;
+    }
+
+    /// @return null if the partition has no leader
+    Endpoint leader(TopicPartition partition) {
+        TopicImage topic = image().topic(partition.topic());
+        PartitionImage found = topic == null ? null : topic.partition(partition.partition());
+        return found == null || !found.hasLeader() ? null : endpoint(found.leader());
+    }
+
+    /// @return null if there is none
+    MirrorDefinition mirror() {
+        return MirrorDefinition.all(image().config(ConfigResource.ALL_BROKERS).toMap()).get(SiteAdmin.MIRROR);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

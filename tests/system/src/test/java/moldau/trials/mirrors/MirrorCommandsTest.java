@@ -1,0 +1,233 @@
+package moldau.trials.mirrors;
+
+import static moldau.trials.mirrors.MirrorSide.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import moldau.base.settings.Secret;
+import moldau.base.tls.Authority;
+import moldau.registry.json.JsonFields;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.store.SchemaDefinition;
+import moldau.server.Server;
+import moldau.trials.nodes.FreePort;
+import moldau.wire.ScramMechanism;
+import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.CreateAclsResponse;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `moldau mirror` between two nodes of Moldau in this process.
+@Tag("long")
+class MirrorCommandsTest {
+    private static final String PASSWORD = "never-shown-secret";
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final Map<String, String> AUTHORIZER = Map.of("super.users", "User:ANONYMOUS;User:mirror",
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+
+    @TempDir
+    Path home;
+    private final List<Server> servers = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.reversed().forEach(Server::close);
+    }
+
+    private Server start(String name, String moreListeners, Map<String, String> more) {
+        var settings = new HashMap<>(Map.of("log.dirs", home.resolve(name).toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next() + moreListeners,
+                "moldau.http.listeners", "http://127.0.0.1:" + FreePort.next(), "moldau.durability", "replicated",
+                "offsets.topic.num.partitions", "2", "transaction.state.log.num.partitions", "1", "moldau.loops", "2"));
+        settings.putAll(more);
+        servers.add(Server.startDevelopment(settings));
+        return servers.getLast();
+    }
+
+    private static void write(MirrorSide side, String topic, int count, String value) throws Exception {
+        try (var producer = side.producer()) {
+            for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, 0, "k" + i, value)).get();
+        }
+    }
+
+    private static String get(Server server, String path) throws IOException {
+        try (InputStream in = URI.create(server.consoleAddress().orElseThrow()).resolve(path).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void copiesOverTlsAndSaslWithAclsQuotasAndSchemas() throws Exception {
+        var authority = new Authority("CN=source");
+        int port = FreePort.next();
+        var secure = new HashMap<>(AUTHORIZER);
+        secure.putAll(Map.of("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUT:SASL_SSL",
+                "sasl.enabled.mechanisms", "SCRAM-SHA-512", "ssl.keystore.type", "PEM", "ssl.keystore.location",
+                "" + Files.writeString(home.resolve("key.pem"),
+                        authority.issue(Authority.Wish.of("CN=broker", "127.0.0.1")).bothPem())));
+        var source = new MirrorSide(start("source", ",OUT://127.0.0.1:" + port, secure).bootstrapServers());
+        Server copy = start("target", "", AUTHORIZER);
+        var target = new MirrorSide(copy.bootstrapServers());
+        Server hosted = start("registry", "", Map.of());
+        var schemas = new RegistryClient(new RemoteRegistry(hosted.consoleAddress().orElseThrow()));
+        var schema = SchemaDefinition.of(new JsonFields(Map.of("schema", "\"string\"")));
+        schemas.setMode("", "IMPORT", true);
+        schemas.register("orders-value", schema, false, Map.of("id", 100_007, "version", 3));
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
+            admin.users().set("mirror", ScramMechanism.SHA_512, ScramMechanism.ITERATIONS_MIN, new Secret(PASSWORD));
+        }
+        source.moldau("topic", "create", "orders", "other", "-p", "1", "--retention", "3d").orFail();
+        source.moldau("quota", "set", "user", "alice", "--produce", "10MB").orFail();
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
+            admin.links().askAny(new CreateAclsRequest(Stream.of("orders", "other").map(each ->
+                    new CreateAclsRequest.Creation((byte) 2, each, (byte) 3, "User:alice", "*", (byte) 3, (byte) 3))
+                    .toList()), CreateAclsResponse.class);
+        }
+        write(source, "orders", 5, "before");
+
+        Path trust = Files.writeString(home.resolve("ca.pem"), authority.pem());
+        String login = """
+                security.protocol=SASL_SSL
+                ssl.truststore.type=PEM
+                ssl.truststore.location=%s
+                sasl.mechanism=SCRAM-SHA-512
+                sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \
+                username="mirror" password="%s";
+                """;
+        Path file = Files.writeString(home.resolve("source.properties"), login.formatted(trust, "wrong"));
+        String[] create = {"mirror", "create", "old", "--from", "127.0.0.1:" + port, "--topics", "ord.*",
+            "--command-config", file.toString(), "--schemas-from", hosted.consoleAddress().orElseThrow()};
+        assertTrue(target.moldau(create).text().contains("cannot connect to the source"));
+        Files.writeString(file, login.formatted(trust, PASSWORD));
+        target.moldau(create).orFail();
+        target.awaitStatus("orders-0 copying 0 5 5 0");
+        String status = target.awaitStatus("Create them here: mirror");
+        assertFalse(status.contains("other"), status);
+        target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail();
+
+        var refused = assertThrows(ExecutionException.class, () -> write(target, "orders", 1, "too early"));
+        assertTrue(refused.getMessage().contains("mirror old copies it"), refused.getMessage());
+        assertEquals(1, target.moldau("topic", "alter", "orders", "--unset", "moldau.mirror").exit());
+        assertTrue(get(copy, "/metrics").contains("moldau_server_mirror_lag{"), () -> "no lag among the metrics");
+        String shown = get(copy, "/api/mirrors");
+        assertTrue(shown.contains("\"lag\":0"), shown);
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", target.address()))) {
+            shown += admin.configs(moldau.client.Admin.BROKER, "", null)
+                    + "" + admin.configs(moldau.client.Admin.BROKER, "1", null)
+                    + admin.configs(moldau.client.Admin.TOPIC, "orders", null);
+        }
+        assertTrue(shown.contains("259200000") && !shown.contains(PASSWORD), "retention is copied, the secret hidden");
+
+        try (Admin admin = source.admin()) {
+            admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(2))).all().get();
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(2))).all().get();
+        }
+        target.awaitStatus("orders-0 copying 2 5");
+        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+        String acls = target.moldau("acl", "ls").orFail();
+        assertTrue(acls.contains("orders") && !acls.contains("other"), acls);
+        assertTrue(target.moldau("quota", "ls").orFail().contains("10 MB/s"));
+        assertEquals(100_007, new RegistryClient(new RemoteRegistry(copy.consoleAddress().orElseThrow()))
+                .version("orders-value", "3").id());
+        write(target, "orders", 1, "after");
+        assertEquals(4, target.records("orders").size());
+        assertTrue(target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail()
+                .contains("all 2 partitions"));
+        target.moldau("mirror", "delete", "old").orFail();
+        assertEquals(3, target.moldau("mirror", "status", "old").exit());
+    }
+
+    @Test
+    void failsOverAndBack() throws Exception {
+        var west = new MirrorSide(start("west", "", Map.of()).bootstrapServers());
+        var east = new MirrorSide(start("east", "", Map.of()).bootstrapServers());
+        west.moldau("topic", "create", "orders", "-p", "1").orFail();
+        write(west, "orders", 3, "copied");
+        try (var open = west.producer("transactional.id", "open")) {
+            open.initTransactions();
+            open.beginTransaction();
+            open.send(new ProducerRecord<>("orders", "k", "torn")).get();
+            east.moldau("mirror", "create", "dr", "--from", west.address()).orFail();
+            east.awaitStatus("orders-0 copying 0 4 4");
+            assertEquals(1, east.moldau("mirror", "delete", "dr").exit());
+            String risks = east.moldau("mirror", "failover", "dr", "--yes").orFail();
+            assertTrue(risks.matches("(?s).*torn: the transaction of producer \\d+ from offset 3 .*"), risks);
+            open.commitTransaction();
+        }
+        write(west, "orders", 2, "never copied");
+        write(east, "orders", 2, "since");
+        assertTrue(east.moldau("mirror", "verify", "dr").text().contains("of the source were not copied"));
+
+        west.moldau("mirror", "create", "back", "--from", east.address(), "--failback").orFail();
+        west.awaitStatus("Offsets 4 to 6 hold records that the source does not have");
+        assertEquals(1, west.moldau("mirror", "resume", "back").exit());
+        west.moldau("mirror", "resume", "back", "--truncate", home.resolve("saved").toString()).orFail();
+        assertTrue(new String(Files.readAllBytes(home.resolve("saved/orders-0/00000000000000000004.log")),
+                StandardCharsets.ISO_8859_1).contains("never copied"));
+        west.moldau("mirror", "promote", "back", "--still", "0s").orFail();
+        assertEquals(east.lines("orders"), west.lines("orders"));
+        write(west, "orders", 1, "home");
+        assertEquals(List.of("copied", "copied", "copied", "since", "since", "home"),
+                west.records("orders").stream().map(each -> each.value()).toList());
+    }
+
+    @Test
+    void copiesFromRemoteStorageIntoRemoteStorageUnderAThrottle() throws Exception {
+        var source = new MirrorSide(start("source", "", tiered("source")).bootstrapServers());
+        var target = new MirrorSide(start("target", "", tiered("target")).bootstrapServers());
+        try (Admin admin = source.admin()) {
+            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("segment.bytes", "1048576",
+                    "remote.storage.enable", "true", "local.retention.bytes", "1")))).all().get();
+            write(source, "orders", 12, "x".repeat(300_000));
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1))).all().get();
+        }
+        awaitRemote(source);
+        target.moldau("mirror", "create", "old", "--from", source.address(), "--throttle", "1kB").orFail();
+        // The first batch takes five minutes to pay off.
+        target.awaitStatus("orders-0 copying 1 2 12 10");
+        target.moldau("mirror", "alter", "old", "--throttle", "none").orFail();
+        awaitRemote(target);
+        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+        target.moldau("mirror", "verify", "old").orFail();
+        write(target, "orders", 1, "after");
+        assertEquals(source.lines("orders"), target.lines("orders").subList(0, 11));
+        assertEquals(12, target.records("orders").size());
+    }
+
+    private Map<String, String> tiered(String name) throws IOException {
+        return Map.of("remote.log.storage.system.enable", "true", "remote.log.manager.task.interval.ms", "100",
+                "rsm.config.storage.root", Files.createDirectory(home.resolve(name + "-store")).toString(),
+                "log.initial.task.delay.ms", "100", "log.retention.check.interval.ms", "100");
+    }
+
+    private static void awaitRemote(MirrorSide side) throws Exception {
+        try (Admin admin = side.admin()) {
+            await(() -> "records that are only in remote storage", () -> admin.listOffsets(
+                    Map.of(ORDERS, OffsetSpec.earliestLocal())).all().get().get(ORDERS).offset() > 6);
+        }
+    }
+}

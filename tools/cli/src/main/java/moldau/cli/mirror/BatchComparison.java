@@ -1,0 +1,111 @@
+package moldau.cli.mirror;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Header;
+import moldau.wire.batch.Records;
+
+/// Compares one range of offsets in two logs. Batches with equal checksums are not unpacked. The two clusters compact
+/// at different times, so in a compacted topic the records that both still have are compared one by one.
+final class BatchComparison {
+    private final boolean isCompacted;
+    private long equal;
+    private long oneSided;
+    private String difference = "";
+
+    private BatchComparison(boolean isCompacted) {
+        this.isCompacted = isCompacted;
+    }
+
+    /// Each supplier gives its batches in order, and then null.
+    static BatchComparison of(Supplier<Batch> source, Supplier<Batch> target, boolean isCompacted) {
+        var comparison = new BatchComparison(isCompacted);
+        Batch theirs = source.get();
+        Batch ours = target.get();
+        while ((theirs != null || ours != null) && comparison.difference.isEmpty()) {
+            int order = theirs == null ? 1 : ours == null ? -1 : Long.compare(theirs.lastOffset(), ours.lastOffset());
+            comparison.compare(order <= 0 ? theirs : null, order >= 0 ? ours : null);
+            if (order <= 0) theirs = source.get();
+            if (order >= 0) ours = target.get();
+        }
+        return comparison;
+    }
+
+    /// Returns the number of records, markers included, that are equal on both sides.
+    long equal() {
+        return equal;
+    }
+
+    /// Returns the number of records of a compacted topic that only one side has.
+    long oneSided() {
+        return oneSided;
+    }
+
+    /// Returns the first difference; empty if there is none.
+    String difference() {
+        return difference;
+    }
+
+    private void compare(Batch theirs, Batch ours) {
+        if (theirs != null && !theirs.isIntact() || ours != null && !ours.isIntact()) {
+            boolean isHere = ours != null && !ours.isIntact();
+            difference = "the batch at offset " + (isHere ? ours : theirs).baseOffset() + " is corrupt " + side(isHere);
+        } else if (theirs != null && ours != null && theirs.crc() == ours.crc()) {
+            equal += Math.max(0, ours.recordCount());
+        } else {
+            compareRecords(checksums(theirs), checksums(ours));
+        }
+    }
+
+    private void compareRecords(SortedMap<Long, Long> theirs, SortedMap<Long, Long> ours) {
+        var offsets = new TreeSet<>(theirs.keySet());
+        offsets.addAll(ours.keySet());
+        for (long offset : offsets) {
+            boolean isOnBoth = theirs.containsKey(offset) && ours.containsKey(offset);
+            if (isOnBoth && theirs.get(offset).equals(ours.get(offset))) {
+                equal++;
+            } else if (!isOnBoth && isCompacted) {
+                oneSided++;
+            } else {
+                difference = "the record at offset " + offset
+                        + (isOnBoth ? " differs" : " exists only " + side(ours.containsKey(offset)));
+                return;
+            }
+        }
+    }
+
+    private static String side(boolean isHere) {
+        return isHere ? "here" : "at the source";
+    }
+
+    private static SortedMap<Long, Long> checksums(Batch batch) {
+        var all = new TreeMap<Long, Long>();
+        if (batch == null) return all;
+        try (var records = new Records()) {
+            for (records.over(batch); records.next(); ) {
+                var sum = new CRC32C();
+                sum.update(ByteBuffer.allocate(2 * Long.BYTES).putLong(records.timestamp())
+                        .putLong(batch.producerId()).flip());
+                add(sum, records.keyBytes());
+                add(sum, records.valueBytes());
+                for (Header each : records.headers()) {
+                    add(sum, each.key().getBytes(StandardCharsets.UTF_8));
+                    sum.update(each.value() == null ? ByteBuffer.allocate(1) : each.value().duplicate());
+                }
+                all.put(records.offset(), sum.getValue());
+            }
+        }
+        return all;
+    }
+
+    private static void add(CRC32C sum, byte[] field) {
+        sum.update(ByteBuffer.allocate(Integer.BYTES).putInt(field == null ? -1 : field.length).flip());
+        if (field != null) sum.update(field);
+    }
+}

@@ -1,0 +1,102 @@
+package moldau.cli.mirror;
+
+import java.util.List;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.console.operate.MirrorStatus;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
+
+/// `moldau mirror`: finds the verb, and has those that only change the mirror's settings.
+public final class MirrorCommand {
+    static final String FAILED = "M-2090 MIRROR_FAILED";
+
+    private static final List<String> VERBS =
+            List.of("create", "alter", "status", "pause", "resume", "verify", "promote", "failover", "delete");
+
+    private MirrorCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        String verb = words.isEmpty() ? "" : words.getFirst();
+        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
+        return switch (verb) {
+            case "create" -> MirrorSetup.create(terminal, rest);
+            case "alter" -> MirrorSetup.alter(terminal, rest);
+            case "status" -> MirrorListing.run(terminal, rest);
+            case "pause" -> pause(terminal, rest);
+            case "resume" -> MirrorResume.run(terminal, rest);
+            case "verify" -> MirrorVerify.run(terminal, rest);
+            case "promote" -> MirrorSwitch.promote(terminal, rest);
+            case "failover" -> MirrorSwitch.failOver(terminal, rest);
+            case "delete" -> delete(terminal, rest);
+            default -> throw Failure.unknownVerb("moldau mirror", verb, VERBS);
+        };
+    }
+
+    /// @throws Failure if there is no such mirror
+    static MirrorStatus status(Admin admin, String name) {
+        return MirrorStatus.all(admin).stream().filter(each -> each.definition().name().equals(name)).findFirst()
+                .orElseThrow(() -> Failure.of(Exit.NOT_FOUND, "M-2091 NO_SUCH_MIRROR",
+                        "mirror '" + Printable.escape(name) + "' does not exist")
+                        .hint("list the mirrors", "moldau mirror status"));
+    }
+
+    /// As [#status], of a mirror that has not been promoted.
+    static MirrorStatus active(Admin admin, String name) {
+        MirrorStatus status = status(admin, name);
+        if (!status.definition().phase().isOver()) return status;
+        throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' is " + status.definition().phase()
+                + ", and copies no more");
+    }
+
+    private static int pause(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau mirror pause NAME"), words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return Session.run(terminal, given, null, cluster -> {
+            MirrorDefinition mirror = active(cluster.admin(), name).definition();
+            if (mirror.phase() != MirrorPhase.PAUSED) MirrorStatus.move(cluster.admin(), mirror, MirrorPhase.PAUSED);
+            MirrorSwitch.awaitPause(cluster.admin(), name);
+            terminal.out().println("mirror " + name + " is paused");
+            return Exit.OK;
+        });
+    }
+
+    private static int delete(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau mirror delete NAME [--with-topics]")
+                .flag("--with-topics", "also delete the topics that are still mirrored, in this cluster only")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return Session.run(terminal, given, null, cluster -> {
+            Admin admin = cluster.admin();
+            MirrorStatus status = status(admin, name);
+            if (!status.topics().isEmpty()) {
+                if (!given.has("--with-topics")) {
+                    throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' still has read-only topics")
+                            .hint("to keep them", "moldau mirror promote " + name)
+                            .hint("to delete them", "moldau mirror delete " + name + " --with-topics");
+                }
+                String plan = "This deletes the mirror and its copies of " + String.join(", ", status.topics()) + ".";
+                if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
+                deleteTopics(admin, status.definition());
+            }
+            admin.alterConfigs(Admin.BROKER, "", MirrorStatus.settings(admin).keySet().stream()
+                    .filter(key -> key.startsWith(MirrorDefinition.key(name, "")))
+                    .map(key -> new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null)).toList());
+            terminal.out().println("deleted mirror " + name);
+            return Exit.OK;
+        });
+    }
+
+    /// A running mirror would create the topics again.
+    private static void deleteTopics(Admin admin, MirrorDefinition mirror) {
+        if (mirror.phase().copies()) MirrorStatus.move(admin, mirror, MirrorPhase.PAUSED);
+        MirrorSwitch.awaitPause(admin, mirror.name()).topics().forEach(admin::deleteTopic);
+    }
+}

@@ -1,0 +1,94 @@
+package moldau.cli.mirror;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.console.operate.MirrorStatus;
+import moldau.wire.batch.Batch;
+import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.TopicMirror;
+
+/// `moldau mirror resume`: continues a paused mirror, and the partitions that have stopped.
+final class MirrorResume {
+    private MirrorResume() {}
+
+    static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau mirror resume NAME")
+                .flag("--accept-loss", "continue partitions whose source has deleted records that were not copied")
+                .value("--truncate", "directory", "continue partitions that have records which the source lacks:"
+                        + " save those records in this directory, and remove them from the log"), words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return Session.run(terminal, given, null, cluster -> {
+            Admin admin = cluster.admin();
+            MirrorStatus status = MirrorCommand.active(admin, name);
+            var accepted = new TreeMap<String, List<String>>();
+            var left = new ArrayList<MirrorProgress>();
+            for (MirrorProgress each : status.stopped()) {
+                if (!accepts(terminal, given, admin, each)) left.add(each);
+                else accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
+                        each.partition() + ":" + each.remedy());
+            }
+            accepted.forEach((topic, remedies) -> admin.alterConfigs(Admin.TOPIC, topic,
+                    List.of(new Admin.ConfigOp(TopicMirror.ACCEPTED, Admin.ConfigOp.SET, String.join(",", remedies)))));
+            if (status.definition().phase() != MirrorPhase.RUNNING) {
+                MirrorStatus.move(admin, status.definition(), MirrorPhase.RUNNING);
+            }
+            terminal.out().println("mirror " + name + " is running");
+            MirrorListing.printStopped(terminal,
+                    new MirrorStatus(status.definition(), List.of(), left, List.of(), List.of()));
+            return left.isEmpty() ? Exit.OK : Exit.FAILED;
+        });
+    }
+
+    private static boolean accepts(Terminal terminal, Arguments given, Admin admin, MirrorProgress stopped) {
+        if (stopped.remedy().startsWith(MirrorProgress.SKIP) && given.has("--accept-loss")) {
+            terminal.out().println("accepted for " + stopped.name() + ": " + Printable.escape(stopped.reason()));
+            return true;
+        }
+        if (!stopped.remedy().startsWith(MirrorProgress.CUT) || !given.has("--truncate")) return false;
+        long from = Long.parseLong(stopped.remedy().split(":")[1]);
+        try {
+            Path file = save(admin, stopped, from, Path.of(given.get("--truncate", "")));
+            terminal.out().println("saved " + stopped.name() + " from offset " + from + " in " + file);
+            return true;
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED,
+                    "cannot save the records of " + stopped.name() + ", so nothing was truncated: " + e);
+        }
+    }
+
+    /// Writes a log segment, which `kafka-dump-log.sh` reads. It never replaces what an earlier run has saved.
+    private static Path save(Admin admin, MirrorProgress stopped, long from, Path directory) throws IOException {
+        String segment = String.format(Locale.ROOT, "%020d.log", from);
+        Path file = directory.resolve(stopped.name()).resolve(segment);
+        for (int i = 2; Files.exists(file); i++) file = directory.resolve(stopped.name() + '.' + i).resolve(segment);
+        Files.createDirectories(file.getParent());
+        var cursor = new BatchCursor(
+                admin, new TopicPartition(stopped.topic(), stopped.partition()), from, stopped.end());
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+                ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.size());
+                while (bytes.hasRemaining()) out.write(bytes);
+            }
+            out.force(true);
+        }
+        return file;
+    }
+}

@@ -1,0 +1,131 @@
+package moldau.cli.mirror;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.quota.QuotaCommand;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.console.operate.MirrorStatus;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
+
+/// `moldau mirror create` and `alter`.
+final class MirrorSetup {
+    private MirrorSetup() {}
+
+    private static Grammar grammar(String usage) {
+        return SourceOptions.grammar(usage)
+                .value("--from", "host:port,...", "brokers of the source cluster")
+                .value("--topics", "regex", "the topics to copy, by their whole names (default: all but internal ones)")
+                .value("--copy", "list", "what to copy beside the topics: some of groups,acls,quotas, or none"
+                        + " (default: all three)")
+                .value("--schemas-from", "url", "import schemas from this registry instead of copying the topic"
+                        + " _schemas, such as https://user:password@host")
+                .value("--throttle", "size", "the most that each broker fetches per second, such as 50MB, or none")
+                .flag("--failback", "continue topics that the source once mirrored from this cluster");
+    }
+
+    static int create(Terminal terminal, List<String> words) {
+        Grammar grammar = grammar("moldau mirror create NAME --from HOST:PORT [--topics REGEX]");
+        Arguments given = Session.read(terminal, grammar, words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("a name for the mirror");
+        if (!given.has("--from")) throw grammar.misused("needs --from, the address of the source cluster");
+        return SourceOptions.atTarget(terminal, given, cluster -> {
+            Map<String, String> fields = fields(given);
+            fields.put(MirrorDefinition.STATE, MirrorDefinition.state(1, MirrorPhase.RUNNING));
+            MirrorDefinition wanted = parse(given, name, fields);
+            if (MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).containsKey(name)) {
+                throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "mirror '" + name + "' exists already")
+                        .hint("to change it", "moldau mirror alter " + name);
+            }
+            checkSource(cluster.admin(), wanted);
+            store(cluster.admin(), name, fields);
+            terminal.out().println("created mirror " + name + " from " + Printable.escape(wanted.sourceText()));
+            terminal.out().println("  watch it: moldau mirror status " + name);
+            return Exit.OK;
+        });
+    }
+
+    static int alter(Terminal terminal, List<String> words) {
+        Grammar grammar = grammar("moldau mirror alter NAME [--topics REGEX] [--throttle SIZE]");
+        Arguments given = Session.read(terminal, grammar, words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return SourceOptions.atTarget(terminal, given, cluster -> {
+            MirrorDefinition was = MirrorCommand.active(cluster.admin(), name).definition();
+            Map<String, String> changes = fields(given);
+            if (changes.isEmpty() && !given.has("--command-config")) throw grammar.misused("needs something to change");
+            var after = new TreeMap<>(MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).get(name));
+            if (given.has("--command-config")) {
+                for (String key : was.client().keySet()) {
+                    String field = MirrorDefinition.CLIENT + key;
+                    if (!field.equals(MirrorDefinition.REGISTRY)) changes.putIfAbsent(field, null);
+                }
+            }
+            changes.forEach((field, value) -> after.compute(field, (_, _) -> value));
+            MirrorDefinition wanted = parse(given, name, after);
+            if (given.has("--command-config")) checkSource(cluster.admin(), wanted);
+            store(cluster.admin(), name, changes);
+            terminal.out().println("changed mirror " + name);
+            return Exit.OK;
+        });
+    }
+
+    private static Map<String, String> fields(Arguments given) {
+        var fields = new TreeMap<String, String>();
+        if (given.has("--from")) fields.put(MirrorDefinition.SOURCE, Session.withPorts(given.get("--from", "")));
+        if (given.has("--topics")) fields.put(MirrorDefinition.TOPICS, given.get("--topics", ""));
+        if (given.has("--copy")) fields.put(MirrorDefinition.COPIES, given.get("--copy", "").replaceAll("^none$", ""));
+        if (given.has("--failback")) fields.put(MirrorDefinition.FAILBACK, "true");
+        if (given.has("--throttle")) {
+            String text = given.get("--throttle", "");
+            long rate = text.equals("none") ? 0 : QuotaCommand.bytesPerSecond(text);
+            if (rate < 0) throw given.grammar().misused("--throttle takes a size such as 50MB, or none");
+            fields.put(MirrorDefinition.THROTTLE, Long.toString(rate));
+        }
+        if (given.has("--schemas-from")) {
+            String url = given.get("--schemas-from", "");
+            new RegistryClient(new RemoteRegistry(url)).level("");
+            fields.put(MirrorDefinition.REGISTRY, url);
+        }
+        SourceOptions.client(given).forEach((key, value) -> fields.put(MirrorDefinition.CLIENT + key, value));
+        return fields;
+    }
+
+    private static MirrorDefinition parse(Arguments given, String name, Map<String, String> fields) {
+        try {
+            return MirrorDefinition.parse(name, fields);
+        } catch (IllegalArgumentException wrong) {
+            throw given.grammar().misused(wrong.getMessage());
+        }
+    }
+
+    private static void checkSource(Admin target, MirrorDefinition mirror) {
+        var client = new TreeMap<>(mirror.client());
+        client.remove(MirrorDefinition.REGISTRY.substring(MirrorDefinition.CLIENT.length()));
+        try (Admin source = SourceOptions.open(mirror.sourceText(), client)) {
+            String own = target.links().metadata(List.of(), false).clusterId();
+            if (!Objects.equals(own, source.links().metadata(List.of(), false).clusterId())) return;
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the source has this cluster's own id, " + own)
+                    .hint("to name the cluster that copies", "add -b host:port");
+        }
+    }
+
+    /// @param fields a null value removes the field
+    private static void store(Admin admin, String name, Map<String, String> fields) {
+        admin.alterConfigs(Admin.BROKER, "", fields.entrySet().stream().map(each -> new Admin.ConfigOp(
+                MirrorDefinition.key(name, each.getKey()),
+                each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, each.getValue())).toList());
+    }
+}

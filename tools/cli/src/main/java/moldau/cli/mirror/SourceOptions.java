@@ -1,0 +1,100 @@
+package moldau.cli.mirror;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Settings;
+import moldau.base.tls.InlineStores;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+
+/// The options of the commands that deal with both clusters. In them, `--command-config` is for the source.
+final class SourceOptions {
+    private static final String PROTOCOL = "security.protocol";
+    /// The controller stores no longer value.
+    private static final int VALUE_CHARS_MAX = Short.MAX_VALUE;
+
+    private SourceOptions() {}
+
+    static Grammar grammar(String usage) {
+        return new Grammar(usage)
+                .connection("--command-config", "file", "a properties file with the source's TLS and SASL settings")
+                .connection("--target-config", "file", "a properties file with the client settings for this cluster")
+                .connection("-b,--brokers,--bootstrap-server", "host:port,...",
+                        "the brokers to connect to (default: MOLDAU_BROKERS, or the node in this directory)")
+                .connection("-X", "key=value", "a client setting; can be repeated")
+                .withHelp();
+    }
+
+    /// Connects to this cluster, and does `work` there.
+    static int atTarget(Terminal terminal, Arguments given, Session.Work work) {
+        var settings = new HashMap<>(file(given, "--target-config"));
+        settings.putAll(given.pairs("-X"));
+        String brokers = given.get("--brokers", settings.getOrDefault(
+                "bootstrap.servers", terminal.environment().getOrDefault("MOLDAU_BROKERS", "")));
+        return Session.run(Session.withPorts(brokers.isEmpty() ? NodeFolders.addressHere() : brokers), settings, work);
+    }
+
+    private static Map<String, String> file(Arguments given, String option) {
+        return given.has(option) ? SettingsFile.read(given.get(option, "")) : Map.of();
+    }
+
+    /// Returns what brokers need of `--command-config`, with the contents of its keystores instead of their paths.
+    static Map<String, String> client(Arguments given) {
+        var client = new TreeMap<>(file(given, "--command-config"));
+        client.keySet().removeIf(key -> !key.equals(PROTOCOL) && !SecuritySettings.TABLE.has(key));
+        for (String key : client.keySet()) {
+            if (!key.endsWith(".class") && !key.equals("security.providers")) continue;
+            throw Failure.usage("a mirror cannot load the class in " + key)
+                    .hint("it can use", "TLS certificates, PLAIN, SCRAM, OAUTHBEARER and GSSAPI");
+        }
+        Map<String, String> inline = InlineStores.of(
+                Settings.parse(SecuritySettings.TABLE, client).orThrow(), SourceOptions::bytes);
+        client.keySet().removeIf(key -> key.matches("ssl\\.(keystore\\..*|truststore\\..*|key\\.password)"));
+        client.putAll(inline);
+        client.forEach((key, value) -> {
+            if (value.length() <= VALUE_CHARS_MAX) return;
+            throw Failure.usage(key + " has more than " + VALUE_CHARS_MAX + " characters")
+                    .hint("for a truststore", "keep only the source's CA, or leave it out to trust the public CAs");
+        });
+        return client;
+    }
+
+    private static byte[] bytes(String file) {
+        try {
+            return Files.readAllBytes(Path.of(file));
+        } catch (IOException e) {
+            throw Failure.usage("cannot read " + file + ": " + e);
+        }
+    }
+
+    /// Connects to the source, and checks that it answers.
+    static Admin open(String address, Map<String, String> client) {
+        var settings = new HashMap<>(client);
+        settings.putAll(Map.of("bootstrap.servers", address, "client.id", "moldau-mirror"));
+        Admin source = Admin.open(settings);
+        try {
+            source.links().metadata(List.of(), false);
+            return source;
+        } catch (Unreachable | Refused e) {
+            source.close();
+            throw Failure.of(e instanceof Refused ? Exit.DENIED : Exit.NOT_REACHABLE, MirrorCommand.FAILED,
+                    "cannot connect to the source at " + address + ": " + e.getMessage())
+                    .hint("for TLS and SASL", "add --command-config FILE");
+        }
+    }
+}
