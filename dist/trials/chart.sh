@@ -73,7 +73,8 @@ END
   # The first pods get no preStop hook, so that only the probes pace their replacement.
   jq -n '{racks: {nodeLabel: "topology.kubernetes.io/zone"}, tls: {secretName: "tls"}, users: {secretName: "users"},
     external: {domain: "kafka.test"}, schemaRegistry: {enabled: true}, serviceMonitor: {enabled: true},
-    probes: {periodSeconds: 1}, config: {"offsets.topic.num.partitions": 3, "log.retention.ms": 864000000},
+    probes: {periodSeconds: 1},
+    config: {"offsets.topic.num.partitions": 3, "log.retention.ms": 864000000, "moldau.balance.delay.ms": 5000},
     extraEnv: [{name: "KAFKA_JVM_PERFORMANCE_OPTS", value: "-Xmx256m -XX:TieredStopAtLevel=1"}]}' > "$WORK/values.json"
   refuse_values
   release --set stopWaitSeconds=0 > /dev/null

@@ -45,5 +45,6 @@ fi
 for id in $surplus; do
   # A broker that still runs would register again.
   while [ "$1" = after ] && has_pod "$id"; do sleep 1; done
-  moldau broker remove "$id" --yes --if-exists "${admin[@]}"
+  # The status 3 means that the cluster has already unregistered the broker.
+  moldau broker remove "$id" --yes "${admin[@]}" || [ $? = 3 ]
 done
