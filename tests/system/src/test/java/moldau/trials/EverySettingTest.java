@@ -23,6 +23,7 @@ import moldau.broker.config.TopicSettings;
 import moldau.broker.config.WithoutEffect;
 import moldau.console.balance.MoveThrottles;
 import moldau.console.plan.BalancePolicy;
+import moldau.wire.mirror.TopicMirror;
 import org.junit.jupiter.api.Test;
 
 /// Every setting of a node is obeyed somewhere, or whoever gives it is told that it has no effect
@@ -59,6 +60,9 @@ class EverySettingTest {
         ofBrokers.addAll(BalancePolicy.KEYS);
         ofBrokers.add(MoveThrottles.OWN_RATE);
         ofTopics.add(BalancePolicy.PINNED);
+        // The controller and the commands share the format of a mirrored topic's settings, and read them by their keys.
+        ofTopics.addAll(List.of(TopicMirror.NAME, TopicMirror.SOURCE_ID, TopicMirror.SINCE_MS, TopicMirror.STARTS,
+                TopicMirror.CLOSING, TopicMirror.ACCEPTED, TopicMirror.PROMOTED_AT, TopicMirror.EPOCH_MIN));
         check(BrokerSettings.TABLE, this::isObeyed, WithoutEffect.BROKER);
         check(TopicSettings.TABLE, key -> ofTopics.contains(key) || OTHERWISE.contains(key), WithoutEffect.TOPIC);
         check(GroupSettings.TABLE, ofGroups::contains, WithoutEffect.GROUP);

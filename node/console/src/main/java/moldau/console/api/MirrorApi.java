@@ -20,13 +20,15 @@ final class MirrorApi {
             "pause", MirrorPhase.PAUSED, "resume", MirrorPhase.RUNNING, "promote", MirrorPhase.PROMOTING);
 
     private final Cluster cluster;
+    private final Views views;
 
-    MirrorApi(Cluster cluster) {
+    MirrorApi(Cluster cluster, Views views) {
         this.cluster = cluster;
+        this.views = views;
     }
 
     void answerOn(Routes routes) {
-        routes.get("/api/mirrors", Cluster.explained(call -> SmallAnswer.send(call, Cluster.ifAllowed(
+        routes.get("/api/mirrors", Cluster.explained(call -> SmallAnswer.send(call, views.part(
                 () -> Map.of("mirrors", MirrorStatus.all(cluster.admin()).stream().map(MirrorApi::json).toList())))))
                 .post("/api/mirrors/change", Cluster.explained(this::change));
     }

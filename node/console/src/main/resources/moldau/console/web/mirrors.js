@@ -72,8 +72,9 @@ export function watchMirrors(section, box) {
         h('p.faint', {}, `And ${counted(it.topicCount - it.topics.length, 'more topic')}.`),
       it.notes.map(note),
     );
-  const look = watch('/api/mirrors', 3000, ({ mirrors = [] }) => {
+  const look = watch('/api/mirrors', 3000, ({ mirrors = [], unavailable }) => {
+    if (unavailable) return redraw(box, h('p.faint', {}, 'The state of the mirrors is not known now.'));
     section.hidden = mirrors.length === 0;
-    redraw(box, ...mirrors.map(mirror));
+    return redraw(box, ...mirrors.map(mirror));
   });
 }
