@@ -31,8 +31,8 @@ public record TopicMirror(
     /// @param settings gives a setting of the topic, or null
     /// @return null if the topic is not mirrored
     public static TopicMirror of(UnaryOperator<String> settings) {
-        String name = settings.apply(NAME);
-        if (name == null) return null;
+        String name = text(settings, NAME);
+        if (name.isEmpty()) return null;
         String since = text(settings, SINCE_MS);
         return new TopicMirror(name, text(settings, SOURCE_ID), since.matches("\\d{1,18}") ? Long.parseLong(since) : 0,
                 text(settings, CLOSING).equalsIgnoreCase("true"), List.of(text(settings, ACCEPTED).split(",")),

@@ -52,6 +52,8 @@ final class TopicTunings {
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),
                 never("errors.deadletterqueue.*", "the topic of dead letters is created so"),
                 never("moldau.balance.pinned", "only the planner reads it"),
+                never("moldau.mirror*", "the mirrors of the shape mirroring set them"),
+                never("moldau.leader.epoch.min", "the mirrors of the shape mirroring set it"),
                 never("moldau.schema.required", "a simulated node has no registry"),
                 never("moldau.remote.compact", TIER_STAYS),
                 never("remote.storage.enable", TIER_STAYS),
