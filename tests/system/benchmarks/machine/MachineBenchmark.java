@@ -39,7 +39,7 @@ final class MachineBenchmark {
     private static final long EARLIEST_LOCAL = -4;
 
     private final Path directory = Files.createTempDirectory("moldau-machine");
-    private final Path remote = directory.resolve("remote");
+    private final Path remote = Files.createDirectory(directory.resolve("remote"));
     private final int controllerPort = BenchNode.freePort();
     private final String[] inDirectory = {"remote.log.storage.system.enable=true", "rsm.config.storage.root=" + remote};
 

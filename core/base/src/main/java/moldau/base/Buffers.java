@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Sizes are rounded up to four steps per doubling, so at most a fifth of a buffer is idle. A buffer
 /// comes back to the loop it was taken from, whoever releases it. Freed buffers are kept up to
-/// `keptBytesMax` per loop and left to the collector beyond that.
+/// `keptBytesMax` per loop. Further ones become [SpareBuffers] of the budget, or are left to the collector.
 ///
 /// ```
 ///   4K 5K 6K 7K 8K 10K 12K 14K 16K ... 128M      free lists by step, last released first
@@ -25,7 +25,8 @@ public final class Buffers {
     private final Budget budget;
     private final long keptBytesMax;
     private final ArrayDeque<Lease>[] free;
-    private long keptBytes;
+    /// In `free` and in `returned`.
+    private final AtomicLong keptBytes = new AtomicLong();
     private volatile Lease returned;
 
     private static final VarHandle RETURNED;
@@ -78,19 +79,29 @@ public final class Buffers {
         ArrayDeque<Lease> list = free[step];
         Lease lease = list == null ? null : list.pollLast();
         if (lease == null) {
+            ByteBuffer spare = budget.spare.take(size, budget.room());
             try {
-                lease = new Lease(this, step, ByteBuffer.allocateDirect(size));
+                lease = new Lease(this, step, spare != null ? spare : ByteBuffer.allocateDirect(size));
             } catch (OutOfMemoryError _) {
                 // Plug-ins and the JDK use direct memory too. The caller waits, as it does for the budget.
                 budget.give(size);
                 return null;
             }
         } else {
-            keptBytes -= size;
+            keptBytes.addAndGet(-size);
         }
         lease.out = true;
         lease.bytes.clear().limit(bytes);
         return lease;
+    }
+
+    /// Returns a buffer for work on files, outside of any budget. It is on the heap if direct memory is used up.
+    public static ByteBuffer unpooled(int bytes) {
+        try {
+            return ByteBuffer.allocateDirect(bytes);
+        } catch (OutOfMemoryError _) {
+            return ByteBuffer.allocate(bytes);
+        }
     }
 
     /// The budget all loops of the node share.
@@ -109,12 +120,16 @@ public final class Buffers {
         }
     }
 
+    /// Makes room for a free buffer, if there is any. Callable from any thread.
+    private boolean admit(int size) {
+        if (keptBytes.addAndGet(size) <= keptBytesMax) return true;
+        keptBytes.addAndGet(-size);
+        return false;
+    }
+
     private void keep(Lease lease) {
-        int size = lease.bytes.capacity();
-        if (keptBytes + size > keptBytesMax) return;
         if (free[lease.step] == null) free[lease.step] = new ArrayDeque<>(4);
         free[lease.step].addLast(lease);
-        keptBytes += size;
     }
 
     /// The smallest step that holds `bytes`: `4 * doubling + quarter`.
@@ -166,6 +181,10 @@ public final class Buffers {
             }
             out = false;
             home.budget.give(bytes.capacity());
+            if (!home.admit(bytes.capacity())) {
+                home.budget.spare.offer(bytes, home.budget.room());
+                return;
+            }
             if (home.owner.isCurrent()) {
                 home.keep(this);
                 return;
@@ -182,9 +201,20 @@ public final class Buffers {
     public static final class Budget {
         private final long bytesMax;
         private final AtomicLong used = new AtomicLong();
+        private final SpareBuffers spare;
 
         public Budget(long bytesMax) {
+            this(bytesMax, 0);
+        }
+
+        /// @param spareBytesMax how much of the budget may be kept as free buffers while it is not on loan
+        public Budget(long bytesMax, long spareBytesMax) {
             this.bytesMax = bytesMax;
+            this.spare = new SpareBuffers(spareBytesMax);
+        }
+
+        private long room() {
+            return bytesMax - used.get();
         }
 
         /// The largest frame for which [Buffers#acquireWhole] succeeds once the other whole frames are given back:

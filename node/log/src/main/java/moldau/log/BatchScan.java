@@ -2,6 +2,7 @@ package moldau.log;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
@@ -43,7 +44,7 @@ final class BatchScan {
     BatchScan over(Disk.File file, int position, int limit, int windowBytes) {
         assert windowBytes <= windowBytesMax : windowBytes;
         assert windowBytes >= Batch.HEADER_SIZE : windowBytes;
-        if (window == null) window = ByteBuffer.allocateDirect(windowBytesMax);
+        if (window == null) window = Buffers.unpooled(windowBytesMax);
         this.file = file;
         this.limit = limit;
         this.windowBytes = windowBytes;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -114,7 +115,7 @@ public final class Cleaning {
         int half = Math.max(limits.bufferBytes() / 2, BUFFER_BYTES_MIN);
         this.bench = new Workbench(disk, FILES_MAX);
         this.scan = new BatchScan(half);
-        this.out = ByteBuffer.allocateDirect(half);
+        this.out = Buffers.unpooled(half);
         this.cleaner = new BatchCleaner(nowMs, settings.compaction().deleteRetentionMs(), limits.unpackedBytesMax());
         this.sources = new ArrayList<>();
         this.views = new ArrayList<>();

@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.nio.ByteBuffer;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.wire.batch.Batches;
 
@@ -37,7 +38,7 @@ public final class Workbench {
     }
 
     ByteBuffer page() {
-        if (page == null) page = ByteBuffer.allocateDirect(PAGE_BYTES);
+        if (page == null) page = Buffers.unpooled(PAGE_BYTES);
         return page;
     }
 

@@ -7,6 +7,9 @@ import moldau.base.Loops;
 
 /// The loops of a node. The controller's is made when somebody asks for it.
 final class OsLoops implements Loops {
+    /// Free buffers that several loops pass among them, for each of the two budgets.
+    private static final long SPARE_BYTES_MAX = 32 << 20;
+
     private final OsWorld.Options options;
     private final Clock clock;
     private final Buffers.Budget budget;
@@ -17,8 +20,9 @@ final class OsLoops implements Loops {
     OsLoops(OsWorld.Options options, Clock clock) {
         this.options = options;
         this.clock = clock;
-        this.budget = new Buffers.Budget(options.memory().connectionBytes());
-        this.replication = new Buffers.Budget(options.memory().replicationBytes());
+        long spareBytesMax = options.loops() > 1 ? SPARE_BYTES_MAX : 0;
+        this.budget = new Buffers.Budget(options.memory().connectionBytes(), spareBytesMax);
+        this.replication = new Buffers.Budget(options.memory().replicationBytes(), spareBytesMax);
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
             data[i] = new OsLoop(options.name() + "-loop-" + i, i, data, options, clock, budget, replication);

@@ -1,6 +1,7 @@
 package moldau.broker.storage;
 
 import java.nio.ByteBuffer;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -173,7 +174,7 @@ final class LogMove implements FutureReplica {
 
     private static ByteBuffer read(Disk.Slice slice, ByteBuffer scratch) {
         ByteBuffer into = slice.bytes() <= scratch.capacity() ? scratch.clear()
-                : ByteBuffer.allocateDirect(slice.bytes());
+                : Buffers.unpooled(slice.bytes());
         try {
             slice.file().read(slice.position(), into.limit(slice.bytes()));
         } finally {

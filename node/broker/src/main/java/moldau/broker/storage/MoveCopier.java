@@ -1,6 +1,7 @@
 package moldau.broker.storage;
 
 import java.nio.ByteBuffer;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Shard;
@@ -182,8 +183,8 @@ final class MoveCopier {
     }
 
     private ByteBuffer into(int bytes) {
-        if (bytes > PIECE_BYTES) return ByteBuffer.allocateDirect(bytes);
-        if (scratch == null) scratch = ByteBuffer.allocateDirect(PIECE_BYTES);
+        if (bytes > PIECE_BYTES) return Buffers.unpooled(bytes);
+        if (scratch == null) scratch = Buffers.unpooled(PIECE_BYTES);
         return scratch.clear().limit(bytes);
     }
 

@@ -1,6 +1,7 @@
 package moldau.broker.storage;
 
 import java.nio.ByteBuffer;
+import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -77,7 +78,7 @@ final class MoveHandover {
 
     /// Makes the copy level, here and now.
     LogMove.Taken copyNow(LogMove move) {
-        if (scratch == null) scratch = ByteBuffer.allocateDirect(MoveCopier.PIECE_BYTES);
+        if (scratch == null) scratch = Buffers.unpooled(MoveCopier.PIECE_BYTES);
         return move.copyNow(scratch);
     }
 
