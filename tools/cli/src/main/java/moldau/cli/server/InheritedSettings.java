@@ -40,8 +40,9 @@ final class InheritedSettings {
     /// These work only together with files or values that a broker does not reveal.
     private static final Pattern NAMED = Pattern.compile("authorizer\\.class\\.name|super\\.users|moldau\\.plugins"
             + "|allow\\.everyone\\.if\\.no\\.acl\\.found|.*\\.policy\\.class\\.name|delegation\\.token\\.secret\\.key");
-    private static final Pattern PATH = Pattern.compile("rsm\\.config\\.(storage\\.root|.*\\.key\\.file)");
+    private static final Pattern PATH = Pattern.compile("rsm\\.config\\.(storage\\.root|.*\\.file)");
     private static final String STORE = "rsm.config.";
+    private static final String CREDENTIALS = STORE + "storage.aws.";
     private static final String TIER = TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key();
     private static final int BROKERS_ASKED_MAX = 5;
 
@@ -109,7 +110,10 @@ final class InheritedSettings {
         var copied = new TreeMap<String, String>();
         var lacking = new ArrayList<String>();
         var advised = new ArrayList<String>();
+        // A node has only one source of credentials, so its own replaces the cluster's.
+        boolean hasCredentials = own.keySet().stream().anyMatch(key -> key.startsWith(CREDENTIALS));
         configured.forEach((key, theirs) -> {
+            if (hasCredentials && key.startsWith(CREDENTIALS) && !own.containsKey(key)) return;
             Setting<?> setting = BrokerSettings.TABLE.has(key) ? BrokerSettings.TABLE.get(key)
                     : TierStoreSettings.setting(key);
             boolean isCopied = setting != null && COPIED.matcher(key).matches() && !OWN.matcher(key).matches();

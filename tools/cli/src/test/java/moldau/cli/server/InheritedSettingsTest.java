@@ -61,6 +61,15 @@ class InheritedSettingsTest {
     }
 
     @Test
+    void aNodeNeedsTheClustersCredentialsFileUnlessItHasItsOwnCredentials() {
+        String file = "rsm.config.storage.aws.credentials.file";
+        var configured = new TreeMap<>(Map.of(TIER, "true", file, folder.resolve("missing").toString()));
+
+        assertTrue(assertThrows(Failure.class, () -> inherit(configured, Map.of())).getMessage().contains(file));
+        assertEquals(Map.of(TIER, "true"), inherit(configured, Map.of(SECRET, "own")));
+    }
+
+    @Test
     void aNodeThatCouldNotUseTheRemoteStorageIsRefusedUntilItIsGivenWhatItLacks() {
         var hidden = new TreeMap<>(Map.of(TIER, "true"));
         hidden.put(ROOT, null);
