@@ -29,6 +29,11 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
         this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
     }
 
+    /// Whether its supplier makes stores without timestamps.
+    boolean isPlain() {
+        return traits.layout() == ValueLayout.PLAIN;
+    }
+
     @Override
     public String name() {
         return traits.name();

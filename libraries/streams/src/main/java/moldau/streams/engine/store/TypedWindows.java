@@ -194,8 +194,10 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     }
 
     /// Window queries answer with timestamps where the store has them; headers are for their own
-    /// queries.
+    /// queries. As in Kafka Streams, the supplier decides that: `Stores.persistentWindowStore` has none.
     private Object answered(byte[] stored) {
+        StateStore supplied = inner instanceof Layer layer ? layer.inner() : inner;
+        if (supplied instanceof DiskWindows disk && disk.isPlain()) return format.value(stored);
         return layout() == ValueLayout.HEADERS ? ValueAndTimestamp.make(
                 format.value(stored), layout().timestamp(stored, -1)) : format.read(stored);
     }

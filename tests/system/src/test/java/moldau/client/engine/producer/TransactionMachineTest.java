@@ -59,7 +59,7 @@ class TransactionMachineTest {
                 Arguments.of("the commit does not wait for offsets",
                         "unsettled > 0 || !offsets.isEmpty() ? nextAddition()", "unsettled > 0 ? nextAddition()"),
                 Arguments.of("a commit that comes late ends the next transaction",
-                        "if (answer.isSilence()) isEpochSpoilt = true;", ""),
+                        "if (answer.isSilence() && !keepsEpoch) isEpochSpoilt = true;", ""),
                 Arguments.of("what was given up leaves its sequence numbers to the next transaction",
                         "if (isAnnounced && (unsettled > 0 || !offsets.isEmpty())) isEpochSpoilt = true;", ""),
                 Arguments.of("an abort says ok after a commit whose result was not heard",
