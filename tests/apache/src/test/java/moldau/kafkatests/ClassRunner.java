@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -67,6 +69,8 @@ public final class ClassRunner {
         w.setDaemon(true);
         w.start();
         virtualThreads();
+        // The JDK's timer thread for futures never ends either.
+        new CompletableFuture<Void>().completeOnTimeout(null, 1, TimeUnit.MILLISECONDS).join();
         int count = 0;
         for (String entry : list) {
             String cls = entry.contains("#") ? entry.substring(0, entry.indexOf('#')) : entry;

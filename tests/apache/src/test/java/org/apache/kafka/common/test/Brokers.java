@@ -1,7 +1,6 @@
 package org.apache.kafka.common.test;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kafka.server.KafkaBroker;
@@ -10,6 +9,8 @@ import moldau.kafkatests.MissingClass;
 import moldau.kafkatests.NodeProcesses;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.metadata.MetadataCache;
+import org.mockito.MockMakers;
+import org.mockito.Mockito;
 
 /// A broker as tests see it: it can be stopped and started, tells what Admin can find out, and is closed otherwise.
 final class Brokers {
@@ -29,8 +30,6 @@ final class Brokers {
             case "isShutdown" -> !nodes.alive(id);
             case "metadataCache" -> metadataCache(nodes);
             case "config" -> config(nodes, id);
-            case "hashCode" -> id;
-            case "equals" -> proxy == args[0];
             case "toString" -> "broker " + id;
             default -> throw new MissingClass("needs the broker's " + method.getName());
         });
@@ -51,7 +50,9 @@ final class Brokers {
                 nodes.admin().describeConfigs(List.of(broker)).all().get(30, TimeUnit.SECONDS).get(broker));
     }
 
+    /// On Java 17, the JDK's own proxy would initialize every class in the interface's signatures, and Apache's throw.
     private static <T> T standIn(Class<T> type, InvocationHandler answers) {
-        return type.cast(Proxy.newProxyInstance(Brokers.class.getClassLoader(), new Class<?>[] {type}, answers));
+        return Mockito.mock(type, Mockito.withSettings().mockMaker(MockMakers.SUBCLASS).stubOnly()
+                .defaultAnswer(call -> answers.invoke(call.getMock(), call.getMethod(), call.getRawArguments())));
     }
 }
