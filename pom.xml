@@ -421,6 +421,12 @@
                   <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
                   <testClassesDirectory>${project.build.directory}/older-java/test-classes</testClassesDirectory>
                   <groups>!long</groups>
+                  <!-- These comparisons with Apache's Streams engine would take half of the time. -->
+                  <excludes>
+                    <exclude>**/twin/Random*Test</exclude>
+                    <exclude>**/twin/EveryOperationTest</exclude>
+                    <exclude>**/*$*</exclude>
+                  </excludes>
                   <reportNameSuffix>older-java</reportNameSuffix>
                 </configuration>
               </execution>
