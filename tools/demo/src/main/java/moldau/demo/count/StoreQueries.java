@@ -75,9 +75,20 @@ public final class StoreQueries {
 
     /// Calls `to` with each visitor whose day overlaps a period, and with all page views of that day in order of time.
     public void forEachVisitor(String site, long fromMs, long toMs, BiConsumer<String, List<PageView>> to) {
-        // The keys may have been written under another time zone, so the range has a day to spare at each end.
-        String firstKey = Trail.keyPrefix(site, day(fromMs).minusDays(1));
-        String lastKey = Trail.keyPrefix(site, day(toMs).plusDays(2));
+        for (LocalDate day : days(fromMs, toMs)) forEachVisitor(site, day, fromMs, toMs, to);
+    }
+
+    /// The days under which the page views of a period are stored. The keys may have been written under another time
+    /// zone, so there is a day to spare at each end.
+    public List<LocalDate> days(long fromMs, long toMs) {
+        return day(fromMs).minusDays(1).datesUntil(day(Math.max(fromMs, toMs)).plusDays(2)).toList();
+    }
+
+    /// The same for one of those days. No visitor belongs to two days, so days can be read in parallel.
+    public void forEachVisitor(
+            String site, LocalDate day, long fromMs, long toMs, BiConsumer<String, List<PageView>> to) {
+        String firstKey = Trail.keyPrefix(site, day);
+        String lastKey = Trail.keyPrefix(site, day.plusDays(1));
         var parts = new ArrayList<Trail>();
         String key = "";
         try (var entries = this.<Trail>store(SiteAnalytics.TRAILS).range(firstKey, lastKey)) {

@@ -33,6 +33,18 @@ final class Figures {
         cents += view.cents();
     }
 
+    /// Adds the figures of other visitors.
+    Figures merge(Figures other) {
+        visitors += other.visitors;
+        visits += other.visits;
+        views += other.views;
+        events += other.events;
+        bounces += other.bounces;
+        durationMs += other.durationMs;
+        cents += other.cents;
+        return this;
+    }
+
     long visitors() {
         return visitors;
     }

@@ -1,8 +1,11 @@
 package moldau.demo.report;
 
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import moldau.demo.count.StoreQueries;
 import tools.jackson.core.JsonGenerator;
 
@@ -13,6 +16,9 @@ import tools.jackson.core.JsonGenerator;
 /// @param search a text that the name of a row must contain
 public record ReportRequest(String site, ReportPeriod period, Map<Dimension, String> filter, Set<Dimension> listed,
         Funnel funnel, int limit, String search) {
+    /// The days of a period are dealt out to this many parts, which are computed in parallel.
+    private static final int PARTS = 4;
+
     /// Reads the stores, and returns what writes the answer. Reading comes first because it can fail.
     public Consumer<JsonGenerator> answer(StoreQueries stores, long nowMs) {
         long knownSinceMs = stores.knownSinceMs(site, nowMs);
@@ -38,8 +44,13 @@ public record ReportRequest(String site, ReportPeriod period, Map<Dimension, Str
     }
 
     private TrafficReport read(StoreQueries stores, ReportPeriod of, Funnel along) {
-        var report = new TrafficReport(of, filter, listed, along);
-        stores.forEachVisitor(site, of.fromMs(), of.toMs(), (_, day) -> report.addVisitor(day));
-        return report;
+        List<LocalDate> days = stores.days(of.fromMs(), of.toMs());
+        return IntStream.range(0, PARTS).parallel().mapToObj(first -> {
+            var part = new TrafficReport(of, filter, listed, along);
+            for (int i = first; i < days.size(); i += PARTS) {
+                stores.forEachVisitor(site, days.get(i), of.fromMs(), of.toMs(), (_, views) -> part.addVisitor(views));
+            }
+            return part;
+        }).reduce(TrafficReport::merge).orElseThrow();
     }
 }

@@ -69,6 +69,16 @@ public final class TrafficReport {
         }
     }
 
+    /// Adds a report of the same kind about other visitors. No visitor may be added afterwards.
+    TrafficReport merge(TrafficReport other) {
+        total.merge(other.total);
+        for (int i = 0; i < points.length; i++) points[i].merge(other.points[i]);
+        for (int i = 0; i < funnelVisitors.length; i++) funnelVisitors[i] += other.funnelVisitors[i];
+        other.rows.forEach((dimension, list) ->
+                list.forEach((name, figures) -> rows.get(dimension).merge(name, figures, Figures::merge)));
+        return this;
+    }
+
     private boolean passes(Visit visit) {
         for (Map.Entry<Dimension, String> condition : filter.entrySet()) {
             String wanted = condition.getValue();
