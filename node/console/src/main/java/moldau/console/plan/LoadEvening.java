@@ -18,6 +18,7 @@ final class LoadEvening {
     private static final int PASSES_MAX = 4;
     /// A move must narrow a gap by at least this share of what it carries.
     private static final double EFFECT_LEAST = 0.1;
+    private static final double OVERSHOOT_DISCOUNT = 0.001;
     private static final double GAIN_LEAST = 1e-12;
 
     private enum Measure {
@@ -201,7 +202,9 @@ final class LoadEvening {
             double mean = means[each.ordinal()];
             gain += each.weight * shifted * (gap - shifted) / (mean * mean);
         }
-        return gain;
+        // A broker that falls far below the mean may never recover: it may already hold all the small partitions.
+        double left = source.load(wanted) - wanted.of(given) + wanted.of(taken);
+        return left < (1 - wanted.tolerance) * means[wanted.ordinal()] ? gain * OVERSHOOT_DISCOUNT : gain;
     }
 
     private void move(Holder source, int position, Holder target, Measure measure) {

@@ -2,6 +2,7 @@ package moldau.console.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.management.ManagementFactory;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -38,14 +39,19 @@ class PlannerBenchmark {
         return cluster;
     }
 
+    /// The planner runs in one thread, so this is its time on an idle machine.
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
     private static void time(String what, Layouts cluster, UnaryOperator<Planner> goals) {
         ClusterLayout layout = cluster.layout();
-        long beganNanos = System.nanoTime();
+        long beganNanos = cpuNanos();
         BalancePlan plan = goals.apply(Planner.forCommand(layout, BalancePolicy.DEFAULT, cluster::traffic)).plan();
-        long ms = (System.nanoTime() - beganNanos) / 1_000_000;
+        long ms = (cpuNanos() - beganNanos) / 1_000_000;
         var bytes = plan.loads().stream().mapToLong(each -> each.then().bytes()).summaryStatistics();
-        System.out.printf("%s: %d ms, %d moves, bytes from %.3f to %.3f of the mean%n", what, ms, plan.moves().size(),
-                bytes.getMin() / bytes.getAverage(), bytes.getMax() / bytes.getAverage());
+        System.out.printf("%s: %d ms of CPU, %d moves, bytes from %.3f to %.3f of the mean%n", what, ms,
+                plan.moves().size(), bytes.getMin() / bytes.getAverage(), bytes.getMax() / bytes.getAverage());
         assertEquals(0, plan.fewerRacks().size());
     }
 }

@@ -138,6 +138,10 @@ class PlannerTest {
             for (int i = 0; i < 30; i++) {
                 cluster.add("t" + i % 3, 1, (long) (GB * Math.exp(0.7 * random.nextGaussian())), 1, 2, 3);
             }
+            // One broker lacks the largest partition, and cannot make up for more than a quarter of all bytes.
+            var sizes = cluster.layout().partitions().stream().mapToLong(ClusterLayout.Partition::bytes)
+                    .summaryStatistics();
+            if (4 * sizes.getMax() > sizes.getSum()) continue;
 
             BalancePlan plan = cluster.balancer().even().plan();
 
