@@ -77,6 +77,11 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Replicas or leaders should move. The console's Cluster page shows which."}
+      - alert: BackupFails
+        expr: max by (job, subject) (moldau_warning{rule="backup-fails"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Scheduled backups fail or are overdue. The node's log says why."}
       - alert: QueueAtLimit
         expr: max by (job, subject) (moldau_warning{rule="queue-at-limit"})
         for: 0m

@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-state</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>

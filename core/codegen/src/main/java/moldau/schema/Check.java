@@ -9,7 +9,7 @@ import java.util.Set;
 /// What the notation allows and the protocol does not.
 final class Check {
     /// Tags that Apache Kafka does not have are numbered from here, far from any that it may add.
-    private static final int FIRST_OWN_TAG = 10_000;
+    static final int FIRST_OWN_TAG = 10_000;
 
     private final String file;
 

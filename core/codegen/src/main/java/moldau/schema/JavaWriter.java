@@ -94,6 +94,7 @@ final class JavaWriter {
         code.line("public static final " + struct.name() + " DEFAULT = new " + struct.name() + "("
                 + join(fields, Values::fallback) + ");");
         constructor(struct);
+        constructorOfKafkaFields(struct);
         withs(struct);
         if (!isRoot) bytesMin(struct);
         read(struct, isRoot);
@@ -119,6 +120,16 @@ final class JavaWriter {
         for (Field it : checked) {
             code.line("Objects.requireNonNull(" + it.name() + ", \"" + it.name() + "\");");
         }
+        code.line("}");
+    }
+
+    /// Code that knows only Apache Kafka's fields keeps compiling when a message gets a tagged field of Moldau's own.
+    private void constructorOfKafkaFields(Struct struct) {
+        List<Field> kafkas = struct.fields().stream().filter(it -> it.tag() < Check.FIRST_OWN_TAG).toList();
+        if (kafkas.size() == struct.fields().size()) return;
+        code.line("").line("public " + struct.name() + "("
+                + join(kafkas, it -> Values.javaType(it) + " " + it.name()) + ") {");
+        code.line("this(" + join(struct.fields(), it -> kafkas.contains(it) ? it.name() : Values.fallback(it)) + ");");
         code.line("}");
     }
 

@@ -39,6 +39,7 @@ import moldau.broker.controller.RefusedTopics;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.ShareCoordinators;
 import moldau.broker.coordinator.TransactionCoordinators;
@@ -205,8 +206,10 @@ final class BrokerLoop {
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop());
+        var missed = new MissedMarkers(node.nodeId(), shard, needs.controller(), needs.brokerEpoch());
+        components.add(missed);
         var transactions = new TransactionCoordinators(shard, TransactionSettings.limits(settings), producerIds,
-                common.markers().teller(shard.loop(), brokers),
+                common.markers().teller(shard.loop(), brokers), missed,
                 (partition, why) -> LOG.error("Cannot load the transactions of {}", partition, why));
         var participation = new Participation(shard, common.shards(), common.locals(), brokers,
                 Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()));
@@ -286,6 +289,11 @@ final class BrokerLoop {
     void answer(Map<Api, Handler> table, Admission admission, Bill.Source bills) {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings(), world.memory()),
                 admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
+    }
+
+    /// Adds a component that the broker has only once. Before the start.
+    void add(Component component) {
+        components.add(component);
     }
 
     Loop loop() {

@@ -32,6 +32,7 @@ import moldau.broker.connection.Apis;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.controller.KeptTopicReports;
 import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.mirror.MirrorBoard;
@@ -88,6 +89,7 @@ final class BrokerSide {
     private final QueueRoom queueRoom;
     private final RefusedTopics refusedTopics;
     private final MirrorBoard mirrors = new MirrorBoard();
+    private final KeptTopicReports keptTopics;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -150,6 +152,7 @@ final class BrokerSide {
             loops.add(loop);
             locals.add(loop.local());
         }
+        this.keptTopics = keptTopics(needs);
         this.admission = admission();
         this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
@@ -169,6 +172,15 @@ final class BrokerSide {
 
     MirrorBoard mirrors() {
         return mirrors;
+    }
+
+    private KeptTopicReports keptTopics(Needs needs) {
+        BrokerLoop first = loops.getFirst();
+        var reports = new KeptTopicReports(node.nodeId(), first.shard(), opener.kept(), needs.controller(),
+                needs.brokerEpoch(), () -> first.local().configs().layers(first.shard().image()).effective()
+                        .get(BrokerSettings.MOLDAU_TOPIC_UNDELETE_FREE_PERCENT));
+        first.add(reports);
+        return reports;
     }
 
     SchemaIds schemaIds() {
@@ -239,7 +251,7 @@ final class BrokerSide {
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
         return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors,
-                List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell));
+                List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell, keptTopics::tell));
     }
 
     DataDirectories dirs() {

@@ -145,7 +145,8 @@ final class Durable {
         if (flush == null && told && !active.isChanged()) return null;
         if (flush == null) flush = emptyFlush();
         flush.closes(active);
-        flush.syncsEpochs = !log.epochs.isFileStart();
+        // The next process may remove local segments of a tiered log, and their epochs are then only in this file.
+        flush.syncsEpochs = !log.epochs.isFileStart() || log.settings().tiering().isOn();
         if (!told) flush.snapshot = ProducerSnapshot.encode(producers.all());
         if (!told) flush.snapshotPath = log.snapshots.path(end);
         return flush;

@@ -39,6 +39,7 @@ public final class Logs {
         OptionalLong clean = CleanMarker.take(disk);
         List<TopicPartition> live = new ArrayList<>();
         List<Path> deleting = new ArrayList<>();
+        List<KeptLog> kept = new ArrayList<>();
         List<Path> future = new ArrayList<>();
         List<Path> stray = new ArrayList<>();
         for (Path path : disk.list(Path.ROOT)) {
@@ -46,12 +47,15 @@ public final class Logs {
             if (name == null || !disk.isDirectory(path)) continue;
             switch (name.kind()) {
                 case LIVE -> live.add(name.partition());
-                case DELETE -> deleting.add(path);
+                case DELETE -> {
+                    if (KeptLog.at(disk, path, name.partition()) instanceof KeptLog log) kept.add(log);
+                    else deleting.add(path);
+                }
                 case FUTURE -> future.add(path);
                 case STRAY -> stray.add(path);
             }
         }
-        return new Inventory(clean, live, deleting, future, stray,
+        return new Inventory(clean, live, deleting, kept, future, stray,
             read(Checkpoint.RECOVERY_POINT), read(Checkpoint.LOG_START),
             read(Checkpoint.HIGH_WATERMARK), read(Checkpoint.CLEANER));
     }
@@ -73,15 +77,13 @@ public final class Logs {
     public Log open(
             Workbench bench, Inventory inventory, TopicPartition partition, LogSettings settings,
             long nowMs) {
-        OpeningHints hints = new OpeningHints(
-            inventory.isClean(),
-            inventory.recoveryPoints().getOrDefault(partition, 0L),
-            inventory.startOffsets().getOrDefault(partition, 0L),
-            inventory.highWatermarks().getOrDefault(partition, 0L),
-            inventory.cleanerOffsets().getOrDefault(partition, 0L),
-            nowMs);
+        return open(bench, inventory.hints(partition, nowMs), partition, settings);
+    }
+
+    /// As above, for a log about which the caller knows more than the inventory does.
+    public Log open(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
         Log log = new Opening(bench, partition, settings, hints).run();
-        log.cleanEnd(inventory.cleanerOffsets().getOrDefault(partition, 0L));
+        log.cleanEnd(hints.cleanEnd());
         return log;
     }
 
@@ -152,12 +154,14 @@ public final class Logs {
     /// noted
     /// @param live logs in use, in order of their directories' names
     /// @param deleting directories to be removed
+    /// @param kept logs of deleted topics that can be undeleted
     /// @param future copies under way
     /// @param stray set aside by an earlier start
     public record Inventory(
             OptionalLong cleanBrokerEpoch,
             List<TopicPartition> live,
             List<Path> deleting,
+            List<KeptLog> kept,
             List<Path> future,
             List<Path> stray,
             Map<TopicPartition, Long> recoveryPoints,
@@ -166,6 +170,13 @@ public final class Logs {
             Map<TopicPartition, Long> cleanerOffsets) {
         public boolean isClean() {
             return cleanBrokerEpoch.isPresent();
+        }
+
+        /// What the checkpoints say about a log.
+        public OpeningHints hints(TopicPartition partition, long nowMs) {
+            return new OpeningHints(isClean(), recoveryPoints.getOrDefault(partition, 0L),
+                startOffsets.getOrDefault(partition, 0L), highWatermarks.getOrDefault(partition, 0L),
+                cleanerOffsets.getOrDefault(partition, 0L), nowMs);
         }
 
         /// Finishes the deletions that a stop interrupted.

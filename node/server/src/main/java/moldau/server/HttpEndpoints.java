@@ -19,8 +19,8 @@ import moldau.console.api.Apis;
 import moldau.console.api.Callers;
 import moldau.console.api.Cluster;
 import moldau.console.api.GroupLag;
-import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
+import moldau.console.api.RecoveryApi;
 import moldau.console.api.RegistryRoutes;
 import moldau.console.api.Sessions;
 import moldau.console.http.HttpListener;
@@ -156,8 +156,7 @@ final class HttpEndpoints implements AutoCloseable {
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
                 if (isBroker && (clients.guarded() != null || clients.open() != null)) {
-                    Console console = console(node, registry, callers, address, mayMove, monitoring, watch.memory(),
-                            parts);
+                    Console console = console(node, registry, callers, address, mayMove, monitoring, watch, parts);
                     parts.addFirst(console);
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
@@ -218,11 +217,12 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     private static Console console(Node node, NodeRegistry registry, Callers callers, URI address, boolean mayMove,
-            MonitoringRoutes monitoring, NodeMemory memory, List<AutoCloseable> parts) throws IOException {
+            MonitoringRoutes monitoring, NodeWatch watch, List<AutoCloseable> parts) throws IOException {
         var clients = new NodeClients(node.settings());
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
-        Function<Cluster, Routes> apis = cluster -> Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse,
-                memory);
+        Function<Cluster, Routes> apis = cluster -> RecoveryApi.answerBackups(
+                Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse, watch.memory()), cluster,
+                watch::backupStatus);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
         boolean hasPassword = ConsolePassword.isSet(node.settings());
         boolean asks = clients.open() == null || !isHere(address) || hasPassword;

@@ -12,7 +12,10 @@ import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
+import moldau.server.backup.BackupSchedule;
 import moldau.server.watch.NodeWatch;
+import moldau.server.watch.Speaker;
+import moldau.state.cluster.ClusterImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,8 @@ public final class Server implements AutoCloseable {
     /// Null until they are opened.
     private HttpEndpoints endpoints;
     private NodeWatch watch;
+    /// Null without `moldau.backup.to`.
+    private BackupSchedule backups;
     private boolean isClosed;
 
     private Server(OsWorld world, Node node, PluginFolder folder) {
@@ -83,6 +88,7 @@ public final class Server implements AutoCloseable {
     public static Server launch(NodeSettings settings, String clusterId) {
         HttpEndpoints.check(settings);
         NodeWatch.check(settings);
+        if (hasBackups(settings)) BackupSchedule.check(settings.settings());
         var folder = PluginFolder.open(settings);
         var world = new OsWorld(options(settings));
         try {
@@ -126,9 +132,22 @@ public final class Server implements AutoCloseable {
 
     private synchronized void openEndpoints() {
         if (endpoints != null || isClosed) return;
-        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofOwnWork(node)).start();
+        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofOwnWork(node));
+        if (hasBackups(node.settings())) watch.backups(backups = startBackups());
+        watch.start();
         endpoints = HttpEndpoints.start(node, watch, registry,
                 new CallerAddresses(node, folder.plugins().authorizer() != null));
+    }
+
+    private static boolean hasBackups(NodeSettings settings) {
+        return settings.isBroker() && !settings.settings().get(BrokerSettings.MOLDAU_BACKUP_TO).isEmpty();
+    }
+
+    private BackupSchedule startBackups() {
+        NodeSettings settings = node.settings();
+        return new BackupSchedule(world, settings.settings(), () -> new NodeClients(settings).ofOwnWork(node),
+                () -> node.vitals().image() instanceof ClusterImage image && Speaker.of(image) == settings.nodeId())
+                .start();
     }
 
     public Node node() {
@@ -162,6 +181,7 @@ public final class Server implements AutoCloseable {
         if (isClosed) return;
         isClosed = true;
         try {
+            if (backups != null) backups.close();
             if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();
             registry.close();

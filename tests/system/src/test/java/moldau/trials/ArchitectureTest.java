@@ -48,7 +48,7 @@ class ArchitectureTest {
             entry("streams", Set.of("base", "wire", "client")),
             entry("registry", Set.of("base", "wire", "client")),
             entry("console", Set.of("base", "wire", "client", "registry")),
-            entry("server", Set.of("base", "wire", "replication", "state", "broker", "client", "registry",
+            entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
                     "console")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("demo", Set.of("base", "wire", "client", "streams", "console")),

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.analytics.AnalyticsCommand;
+import moldau.cli.backup.BackupCommand;
+import moldau.cli.backup.RestoreCommand;
 import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
 import moldau.cli.cluster.ClusterCommand;
@@ -53,7 +55,7 @@ final class Commands {
     static final SequencedMap<String, List<String>> TABLE = table(
             "server start stop status invite renew",
             "topics",
-            "topic create describe alter trim delete",
+            "topic create describe alter trim delete undelete",
             "produce",
             "consume",
             "sql",
@@ -68,6 +70,8 @@ final class Commands {
             "quorum status join leave",
             "broker ls drain",
             "balance",
+            "backup create ls verify",
+            "restore",
             "top",
             "history",
             "doctor",
@@ -122,6 +126,8 @@ final class Commands {
             case "broker" -> BrokerCommand.run(terminal, rest);
             case "balance" -> Balance.run(terminal, rest);
             case "user" -> UserCommand.run(terminal, rest);
+            case "backup" -> BackupCommand.run(terminal, rest);
+            case "restore" -> RestoreCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
             case "doctor" -> DoctorCommand.run(terminal, rest);

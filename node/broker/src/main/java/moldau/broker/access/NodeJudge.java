@@ -4,8 +4,8 @@ import moldau.broker.plugin.Judge;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
 
-/// Authorizes the clients that do a node's own work: consumer lag, history, warnings and the schema registry. Such a
-/// client presents a [NodePass]. If its principal has `ClusterAction`, it needs no further ACL for that work.
+/// Authorizes the clients that do a node's own work: consumer lag, history, warnings, backups and the schema registry.
+/// Such a client presents a [NodePass]. If its principal has `ClusterAction`, it needs no further ACL for that.
 ///
 /// @param others decides everything else
 record NodeJudge(Judge others) implements Judge {
@@ -27,8 +27,8 @@ record NodeJudge(Judge others) implements Judge {
     /// The balancer reads the settings of brokers.
     private static boolean isNodeWork(AclOperation operation, ResourceType type) {
         return switch (operation) {
-            case DESCRIBE -> type == ResourceType.TOPIC || type == ResourceType.GROUP || type == ResourceType.CLUSTER;
-            case DESCRIBE_CONFIGS -> type == ResourceType.TOPIC || type == ResourceType.CLUSTER;
+            case DESCRIBE, DESCRIBE_CONFIGS ->
+                    type == ResourceType.TOPIC || type == ResourceType.GROUP || type == ResourceType.CLUSTER;
             case READ, WRITE, CREATE -> type == ResourceType.TOPIC;
             default -> false;
         };

@@ -23,6 +23,7 @@ import moldau.wire.message.DescribeProducersRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeTopicPartitionsRequest;
 import moldau.wire.message.DescribeTransactionsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.EndTxnRequest;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FindCoordinatorRequest;
@@ -166,8 +167,9 @@ public final class Rights {
 
             // The cluster.
             case DESCRIBE_CLUSTER -> named(DescribeClusterRequest.class, TopicScreens::describeCluster);
-            case DESCRIBE_ACLS, DESCRIBE_LOG_DIRS, DESCRIBE_QUORUM, DESCRIBE_USER_SCRAM_CREDENTIALS,
-                    LIST_PARTITION_REASSIGNMENTS -> cluster(AclOperation.DESCRIBE);
+            case DESCRIBE_ACLS, DESCRIBE_LOG_DIRS, DESCRIBE_QUORUM, LIST_PARTITION_REASSIGNMENTS ->
+                    cluster(AclOperation.DESCRIBE);
+            case DESCRIBE_USER_SCRAM_CREDENTIALS -> named(DescribeUserScramCredentialsRequest.class, Rights::scrams);
             case CREATE_ACLS, DELETE_ACLS, ALTER_REPLICA_LOG_DIRS, ALTER_PARTITION_REASSIGNMENTS,
                     ALTER_USER_SCRAM_CREDENTIALS, ELECT_LEADERS, UPDATE_FEATURES, UNREGISTER_BROKER,
                     UNREGISTER_CONTROLLER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER -> cluster(AclOperation.ALTER);
@@ -182,6 +184,13 @@ public final class Rights {
                     BROKER_REGISTRATION, BROKER_HEARTBEAT, CONTROLLER_REGISTRATION, ALLOCATE_PRODUCER_IDS,
                     ALTER_PARTITION, ASSIGN_REPLICAS_TO_DIRS -> cluster(AclOperation.CLUSTER_ACTION);
         };
+    }
+
+    /// The keys are for whoever could set any password, or could read the keys in the metadata log.
+    private static Screened scrams(Access access, DescribeUserScramCredentialsRequest question) {
+        boolean may = access.may(AclOperation.DESCRIBE) && (!question.includeKeys()
+                || access.sees(AclOperation.CLUSTER_ACTION) || access.may(AclOperation.ALTER));
+        return may ? Screened.all(question) : Screened.refused(Refusals.whole(question, access.version()));
     }
 
     /// What is left of a question.

@@ -3,6 +3,8 @@ package moldau.broker.access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -86,8 +88,12 @@ final class TopicScreens {
 
     /// Everybody may ask where the nodes are.
     static Screened describeCluster(Access access, DescribeClusterRequest question) {
-        if (!question.includeClusterAuthorizedOperations()) return Screened.all(question);
+        if (!question.includeClusterAuthorizedOperations() && !question.includeDeletedTopics()) {
+            return Screened.all(question);
+        }
         return Screened.part(question, DescribeClusterResponse.class, answer -> answer
+                .withDeletedTopics(answer.deletedTopics().stream()
+                        .filter(topic -> access.sees(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())).toList())
                 .withClusterAuthorizedOperations(ofCluster(access, answer.clusterAuthorizedOperations())));
     }
 
@@ -149,7 +155,9 @@ final class TopicScreens {
                         .withErrorMessage(Errors.message(REFUSED)), refused);
         var topics = Access.sift(question.topics(), topic -> {
             String name = name(access, topic);
-            return name == null || mayDelete(access, name);
+            // A purge by id needs the permission to delete, although no topic has the name now.
+            return name == null || mayDelete(access, name)
+                    && (topic.topicId().isZero() || access.mayTopic(AclOperation.DELETE, name));
         }, topic -> refusal(access, topic), refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (names.isEmpty() && topics.isEmpty()) {
@@ -167,6 +175,7 @@ final class TopicScreens {
 
     private static String name(Access access, DeleteTopicsRequest.Topic topic) {
         if (topic.name() != null) return topic.name();
+        if (KeptTopics.get(access.image(), topic.topicId()) instanceof KeptTopic kept) return kept.name();
         TopicImage image = access.image().topic(topic.topicId());
         return image == null ? null : image.name();
     }

@@ -106,7 +106,9 @@ final class TransactionScreens {
     /// Coordinators ask, and tools that end what hangs.
     static Screened writeMarkers(Access access, WriteTxnMarkersRequest question) {
         if (access.sees(AclOperation.ALTER) || access.may(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
-        return Screened.refused(WriteTxnMarkersResponse.DEFAULT.withMarkers(question.markers().stream()
+        return Screened.refused(WriteTxnMarkersResponse.DEFAULT.withRestored(question.restores().stream()
+                .map(_ -> WriteTxnMarkersResponse.Restored.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED))
+                .toList()).withMarkers(question.markers().stream()
                 .map(marker -> new WriteTxnMarkersResponse.Marker(marker.producerId(), marker.topics().stream()
                         .map(topic -> new WriteTxnMarkersResponse.Topic(topic.name(), topic.partitionIndexes()
                                 .stream().map(index -> new WriteTxnMarkersResponse.Partition(

@@ -54,6 +54,11 @@ final class Appends {
             refuse(part, partition, code, partition.mirror().refusal());
             return;
         }
+        if (partition.isRestoring()) {
+            // Producers retry this error, so they go on when the restore is over.
+            refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, Partition.RESTORING);
+            return;
+        }
         if (part.wantsAll() && !partition.leading().hasEnoughInSync()) {
             refused.notInSync(partition);
             refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, null);

@@ -7,6 +7,7 @@ import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
@@ -38,7 +39,13 @@ public final class DescribeCluster implements Handler {
         }
         ClusterImage image = shards.on(request.loop()).image();
         responder.send(new DescribeClusterResponse(0, Errors.NONE, null, BROKERS, clusterId, nodeId,
-                brokers(image, request.listener().name(), body.includeFencedBrokers()), operations)::write);
+                brokers(image, request.listener().name(), body.includeFencedBrokers()), operations,
+                body.includeDeletedTopics() ? deletedTopics(image) : List.of())::write);
+    }
+
+    private static List<DescribeClusterResponse.DeletedTopic> deletedTopics(ClusterImage image) {
+        return KeptTopics.all(image).stream().map(each -> new DescribeClusterResponse.DeletedTopic(
+                each.name(), each.id(), each.partitionCount(), each.deletedWallMs(), each.untilWallMs())).toList();
     }
 
     /// The answer to who asked for nodes of another kind than this listener tells of.

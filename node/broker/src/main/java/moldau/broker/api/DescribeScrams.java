@@ -8,7 +8,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Scrams;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 
-/// Which users log in by SCRAM (KIP-554); never by what.
+/// Which users log in by SCRAM (KIP-554).
 ///
 /// @param images what is in force, for the loop a request came in on
 record DescribeScrams(Function<Loop, ClusterImage> images) implements Handler {

@@ -44,7 +44,12 @@ public final class WriteTxnMarkers implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         WriteTxnMarkersRequest body = Bodies.read(request, WriteTxnMarkersRequest::read);
-        write(body, request.loop(), answer -> responder.send(answer::write));
+        if (body.restores().isEmpty()) {
+            write(body, request.loop(), answer -> responder.send(answer::write));
+        } else {
+            RestoredBatches.append(shards, body.restores(), request.loop(),
+                    restored -> responder.send(WriteTxnMarkersResponse.DEFAULT.withRestored(restored)::write));
+        }
     }
 
     /// How coordinators on `home` bring their markers to brokers.

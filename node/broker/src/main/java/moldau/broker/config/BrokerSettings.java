@@ -262,6 +262,31 @@ public final class BrokerSettings {
                     .note("Whether a replication factor that comes from a setting is lowered to the number of "
                             + "brokers."));
 
+    /// Off by default, because people also delete topics for legal reasons. The active controller's value counts.
+    public static final Setting<Integer> MOLDAU_TOPIC_UNDELETE_HOURS =
+            TABLE.add(ofInt("moldau.topic.undelete.hours", 0).between(0, 8760).clusterWide().internal()
+                    .note("For how many hours a deleted topic can be undeleted; 0 deletes topics for good."));
+    public static final Setting<Integer> MOLDAU_TOPIC_UNDELETE_FREE_PERCENT =
+            TABLE.add(ofInt("moldau.topic.undelete.min.free.percent", 10).between(0, 100).clusterWide().internal()
+                    .note("When less of a disk is free, deleted topics on it are purged, the oldest first."));
+
+    /// The schedule of backups. A client must not choose where a node writes files, so none of these is dynamic.
+    public static final Setting<String> MOLDAU_BACKUP_TO =
+            TABLE.add(ofString("moldau.backup.to", "").internal()
+                    .note("The directory or `s3://bucket/prefix` of scheduled backups; empty for none."));
+    public static final Setting<Long> MOLDAU_BACKUP_INTERVAL_MS =
+            TABLE.add(ofLong("moldau.backup.interval.ms", 3_600_000).between(1000, 31_536_000_000L).internal()
+                    .note("The time between two scheduled backups."));
+    public static final Setting<Integer> MOLDAU_BACKUP_KEEP =
+            TABLE.add(ofInt("moldau.backup.keep", 48).atLeast(0).internal()
+                    .note("How many of the newest backups the schedule keeps; 0 keeps all."));
+    public static final Setting<String> MOLDAU_BACKUP_TOPICS =
+            TABLE.add(ofString("moldau.backup.topics", ".*").internal()
+                    .note("A regular expression for the topics of scheduled backups."));
+    public static final Setting<String> MOLDAU_BACKUP_STORE_CONFIG =
+            TABLE.add(ofString("moldau.backup.store.config", "").internal()
+                    .note("A properties file with the region, endpoint and keys of the backups' bucket."));
+
     /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =
             TABLE.add(ofLong("moldau.scrub.interval.ms", 604_800_000).atLeast(1000).internal()

@@ -189,6 +189,9 @@ public final class TopicSettings {
             TABLE.add(ofBoolean("moldau.balance.pinned", false).internal()
                     .note("Whether balancing leaves the topic's replicas and leaders where they are. Lost replicas "
                             + "are still replaced."));
+    public static final Setting<String> MOLDAU_RESTORE_FROM =
+            TABLE.add(ofString("moldau.restore.from", "").internal()
+                    .note("Set by `moldau restore` while it fills the topic, which takes no other records meanwhile."));
 
     private TopicSettings() {}
 }

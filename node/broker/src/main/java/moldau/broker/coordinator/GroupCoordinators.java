@@ -102,7 +102,7 @@ public final class GroupCoordinators implements Component {
     @Override
     public void applied(ClusterDelta delta) {
         var changes = TopicChanges.of(delta);
-        if (changes.isEmpty()) return;
+        if (changes.isEmpty() && !TopicChanges.hasPurged(delta)) return;
         for (var hosted : coordinators.all()) {
             if (hosted.isActive()) hosted.<Boolean>ask(NOBODY, machine -> _ -> {
                 machine.topicsChanged(changes.names(), changes.otherNames());

@@ -37,6 +37,7 @@ public final class MarkerSender {
 
     private final Shard shard;
     private final Teller teller;
+    private final MissedMarkers missed;
     private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
     /// By transactional id.
     private final Map<String, Telling> open = new LinkedHashMap<>();
@@ -131,7 +132,8 @@ public final class MarkerSender {
         }
     }
 
-    MarkerSender(Shard shard, Teller teller) {
+    MarkerSender(Shard shard, Teller teller, MissedMarkers missed) {
+        this.missed = missed;
         this.shard = shard;
         this.teller = teller;
     }
@@ -199,11 +201,15 @@ public final class MarkerSender {
     }
 
     private void send(Telling telling) {
+        if (!missed.areStored(telling.transaction)) {
+            lookLater();
+            return;
+        }
         for (TopicPartition each : List.copyOf(telling.missing)) {
             if (telling.underWay.contains(each)) continue;
             TopicImage topic = shard.image().topic(each.topic());
             PartitionImage partition = topic == null ? null : topic.partition(each.partition());
-            // Deleted: nobody will ever read what was in it.
+            // The topic is deleted. If it comes back, its leaders find the stored outcome.
             if (partition == null) telling.missing.remove(each);
             else if (partition.hasLeader()) lanes.computeIfAbsent(partition.leader(), Lane::new).add(telling, each);
             else lookLater();

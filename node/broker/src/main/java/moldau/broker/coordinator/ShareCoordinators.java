@@ -12,6 +12,8 @@ import moldau.broker.partition.Shard;
 import moldau.log.Log;
 import moldau.state.Refusal;
 import moldau.state.Reply;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.state.group.GroupErrors;
 import moldau.state.share.QueueMemory;
@@ -69,7 +71,9 @@ public final class ShareCoordinators implements Component {
         }, settings.get(ShareGroupSettings.SHARE_COORDINATOR_WRITE_TIMEOUT_MS), cannotLoad);
     }
 
+    /// Progress in a deleted topic stays for as long as the topic can be undeleted.
     private int partitionCount(Uuid topicId) {
+        if (KeptTopics.get(shard.image(), topicId) instanceof KeptTopic kept) return kept.partitionCount();
         TopicImage topic = shard.image().topic(topicId);
         return topic == null ? 0 : topic.partitionCount();
     }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
 
@@ -20,6 +21,10 @@ record TopicChanges(Set<String> names, Set<String> deleted, boolean otherNames) 
         Set<String> deleted = new TreeSet<>();
         for (TopicImage each : delta.deletedTopics()) deleted.add(each.name());
         names.addAll(deleted);
+        // One change may delete a topic and undelete an older one of the same name, whose offsets then replace it.
+        for (TopicImage each : delta.createdTopics()) {
+            if (KeptTopics.has(delta.before(), each.id())) deleted.remove(each.name());
+        }
         for (TopicImage each : delta.createdTopics()) names.add(each.name());
         boolean otherNames = !names.isEmpty();
         for (Uuid id : delta.topics()) {
@@ -29,6 +34,12 @@ record TopicChanges(Set<String> names, Set<String> deleted, boolean otherNames) 
         }
         if (racksChanged(delta)) delta.after().topics().each((name, _) -> names.add(name));
         return new TopicChanges(names, deleted, otherNames);
+    }
+
+    /// Whether a topic that could be undeleted is now gone for good.
+    static boolean hasPurged(ClusterDelta delta) {
+        return delta.configs().contains(KeptTopics.RESOURCE) && KeptTopics.all(delta.before()).stream()
+                .anyMatch(each -> !KeptTopics.isLiveOrKept(delta.after(), each.id()));
     }
 
     boolean isEmpty() {

@@ -7,6 +7,8 @@ import java.util.stream.StreamSupport;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.state.group.common.TopicDigest;
@@ -37,6 +39,12 @@ final class TopicsOfShard implements Topics {
     public int partitionCount(String name) {
         TopicImage topic = shard.image().topic(name);
         return topic == null ? 0 : topic.partitionCount();
+    }
+
+    @Override
+    public Kept kept(Uuid id) {
+        KeptTopic topic = KeptTopics.get(shard.image(), id);
+        return topic == null ? null : new Kept(topic.name(), topic.partitionCount());
     }
 
     @Override

@@ -42,10 +42,10 @@ public final class TransactionCoordinators implements Component {
     /// @param teller who brings markers to the leaders of partitions
     public TransactionCoordinators(
             Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Teller teller,
-            BiConsumer<Partition, RuntimeException> cannotLoad) {
+            MissedMarkers missed, BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         this.producerIds = producerIds;
-        this.markers = new MarkerSender(shard, teller);
+        this.markers = new MarkerSender(shard, teller, missed);
         this.coordinators = new Coordinators<>(CoordinatorTopics.TRANSACTIONS, new Format(shard), () -> {
             var machine = new TransactionCoordinator(limits);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Task;
+import moldau.base.fault.Malformed;
 import moldau.broker.config.TopicTuning;
 import moldau.log.Appended;
 import moldau.log.Log;
@@ -17,6 +18,7 @@ import moldau.replication.isr.Replicas;
 import moldau.state.cluster.BrokerImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Batches;
 import moldau.wire.batch.Rules;
 import moldau.wire.mirror.TopicMirror;
 
@@ -29,6 +31,8 @@ import moldau.wire.mirror.TopicMirror;
 ///      └──────── a newer epoch, another leader ──────────┘
 /// ```
 public final class Partition {
+    public static final String RESTORING = "The topic takes no records until `moldau restore` has finished it.";
+
     private final TopicPartition name;
     private final Uuid topicId;
     private final Shard shard;
@@ -58,6 +62,7 @@ public final class Partition {
     private FutureReplica move;
     /// Null unless the topic is mirrored. It is current only while this broker leads.
     private TopicMirror mirror;
+    private boolean isRestoring;
 
     /// Told of every move of the high watermark: the coordinator that lives on this partition.
     public interface CommitListener {
@@ -269,6 +274,9 @@ public final class Partition {
     /// @param batches borrowed until then
     public Appended append(ByteBuffer batches, Origin origin) {
         if (mirror != null) return new Appended.Invalid(Appended.Invalid.Kind.INVALID_RECORD, mirror.refusal());
+        if (isRestoring && origin == Origin.CLIENT) {
+            return new Appended.Invalid(Appended.Invalid.Kind.INVALID_RECORD, RESTORING);
+        }
         return appendOwn(batches, origin);
     }
 
@@ -286,6 +294,33 @@ public final class Partition {
         assert leading != null : name;
         gather();
         return log.appendAsFollower(batches, leading.epoch() - 1, shard.wallMs());
+    }
+
+    /// Appends the batches of a backup as leader, at their offsets and in this leader's epoch. Batches below the end of
+    /// the log are passed over.
+    ///
+    /// @param bytes are changed, and borrowed until [Shard#writeGathered]
+    public Appended appendRestored(byte[] bytes) {
+        assert leading != null && isRestoring : name;
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        try {
+            for (Batches batches = new Batches().over(buffer); batches.next();) {
+                if (!batches.batch().isLegacy()) batches.batch().patchLeaderEpoch(leading.epoch());
+            }
+        } catch (Malformed bad) {
+            return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT, bad.getMessage());
+        }
+        gather();
+        return log.appendAsFollower(buffer, leading.epoch(), shard.wallMs());
+    }
+
+    /// Whether `moldau restore` is filling the topic. It is current only while this broker leads.
+    public boolean isRestoring() {
+        return isRestoring;
+    }
+
+    public void restoring(boolean isRestoring) {
+        this.isRestoring = isRestoring;
     }
 
     /// Returns what the topic's settings say about its mirror; null if it has none.

@@ -8,6 +8,7 @@ import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.base.fault.DiskFault;
+import moldau.broker.config.TopicSettings;
 import moldau.broker.config.TopicTuning;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -23,6 +24,7 @@ import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.OwnSettings;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -131,12 +133,15 @@ public final class AssignedPartitions {
         Change change = stopped ? null : changes.peek();
         busy = change != null;
         if (!busy) return;
+        opener.kept().saw(change.delta().after(), change.end());
         var made = new ArrayList<LogOpener.Wanted>();
         var found = new ArrayList<LogOpener.Wanted>();
         change.delta().eachPartition((topic, index, before, after) -> {
             if (shards.of(topic.id(), index) != shard) return;
             LogOpener.Wanted wanted = changed(change.delta().after(), topic, index, after);
-            if (wanted != null) (opener.places().isFound(wanted.name()) ? found : made).add(wanted);
+            if (wanted == null) return;
+            boolean isFound = opener.places().isFound(wanted.name()) || opener.kept().has(topic.id(), index);
+            (isFound ? found : made).add(wanted);
         });
         if (made.isEmpty() && found.isEmpty()) finish(change);
         else new Await(change).start(made, found);
@@ -151,7 +156,7 @@ public final class AssignedPartitions {
         boolean ours = after != null && after.replicas().has(nodeId);
         if (held == null && ours) return wanted(name, topic, after, image);
         if (held == null) shard.readable(topic.id(), index);
-        else if (!ours) delete(held);
+        else if (!ours) delete(held, image);
         // The controller may not have heard yet that its directory failed.
         else if (!held.isGone()) take(held, after, image);
         return null;
@@ -176,6 +181,7 @@ public final class AssignedPartitions {
         LogOpener.Wanted wanted = opened.wanted();
         TopicPartition name = wanted.name();
         opened.directory().unopened().remove(name);
+        opened.directory().revived().remove(name);
         opened.log().use(opener.bench(shard, opened.directory()));
         TopicTuning of = tuning.of(name.topic(), image);
         var partition = new Partition(name, wanted.topicId(), opened.directory().disk().dir(),
@@ -185,7 +191,7 @@ public final class AssignedPartitions {
         if (stopped) return;
         PartitionImage now = image.partition(wanted.topicId(), name.partition());
         if (now == null || !now.replicas().has(nodeId)) {
-            delete(partition);
+            delete(partition, image);
             return;
         }
         take(partition, now, image);
@@ -281,6 +287,8 @@ public final class AssignedPartitions {
         var replicas = new Replicas(nodeId, now.replicas().toArray(), now.isr().toArray(), of.minIsr(),
                 now.partitionEpoch());
         partition.mirror(TopicMirror.of(image.config(ConfigResource.topic(partition.name().topic()))::get));
+        partition.restoring(partition.mirror() == null && image.config(ConfigResource.topic(partition.name().topic()))
+                .has(TopicSettings.MOLDAU_RESTORE_FROM.key()));
         long nowMs = shard.clock().nowMs();
         if (partition.isLeader() && partition.leaderEpoch() == now.leaderEpoch()) {
             partition.replicas(replicas, nowMs);
@@ -296,14 +304,17 @@ public final class AssignedPartitions {
         listener.leads(partition);
     }
 
-    private void delete(Partition partition) {
+    private void delete(Partition partition, ClusterImage image) {
+        boolean isKept = KeptTopics.has(image, partition.topicId()) && !partition.isGone();
+        if (isKept) shard.writeGathered();
         if (partition.isLeader()) listener.leadsNoMore(partition);
         partition.leave(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         shard.remove(partition);
         moves.left(partition);
         opener.places().left(opener.directory(partition.directory()));
         try {
-            later(partition.log().delete(partition.topicId()));
+            if (isKept) opener.kept().keep(shard, partition);
+            else later(partition.log().delete(partition.topicId()));
         } catch (DiskFault fault) {
             // The next start finds a log that is not this broker's any more.
             shard.broken(partition, fault);
@@ -339,11 +350,13 @@ public final class AssignedPartitions {
         if (!registered && self.isIn(delta.after())) begin(delta.after());
         boolean allTopics = false;
         for (ConfigResource resource : delta.configs()) {
-            allTopics |= resource.type() == ConfigResource.BROKER && !resource.equals(OwnSettings.BACKUP);
+            allTopics |= resource.type() == ConfigResource.BROKER && !resource.equals(OwnSettings.BACKUP)
+                    && !resource.equals(KeptTopics.RESOURCE);
             if (resource.type() == ConfigResource.TOPIC) retune(delta.after().topic(resource.name()), delta.after());
         }
         if (allTopics) for (var entry : delta.after().topics()) retune(entry.getValue(), delta.after());
         shard.image(delta.after(), change.end());
+        if (registered) opener.kept().sweep(nodeId, shard, shards, delta.after());
         listener.applied(delta);
         changes.poll();
         change.applied().run();

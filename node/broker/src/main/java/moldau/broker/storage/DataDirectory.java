@@ -10,6 +10,7 @@ import moldau.base.Path;
 import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.Logs;
+import moldau.log.OpeningHints;
 import moldau.log.TopicPartition;
 import moldau.wire.Uuid;
 
@@ -20,15 +21,18 @@ import moldau.wire.Uuid;
 /// @param claimed those of them that are being opened
 /// @param futures copies that an earlier life began and nobody has gone on with yet; shared as well
 /// @param noted what its checkpoint files say
+/// @param revived those of the unopened logs that an undelete has brought back, and what to open them with
 public record DataDirectory(
         Uuid id, Disk disk, Logs logs, Logs.Inventory inventory, Set<TopicPartition> unopened,
-        Set<TopicPartition> claimed, Map<TopicPartition, Path> futures, CheckpointNotes noted) {
+        Set<TopicPartition> claimed, Map<TopicPartition, Path> futures, CheckpointNotes noted,
+        Map<TopicPartition, OpeningHints> revived) {
     public static DataDirectory of(Uuid id, Disk disk, Logs logs, Logs.Inventory inventory) {
         var futures = new ConcurrentSkipListMap<TopicPartition, Path>();
         for (Path each : inventory.future()) futures.put(LogName.parse(each.name()).partition(), each);
         return new DataDirectory(
                 id, disk, logs, inventory, new ConcurrentSkipListSet<>(inventory.live()),
-                new ConcurrentSkipListSet<>(), futures, new CheckpointNotes(logs, inventory));
+                new ConcurrentSkipListSet<>(), futures, new CheckpointNotes(logs, inventory),
+                new ConcurrentSkipListMap<>());
     }
 
     /// Whether the log of that name that is there is of that topic. Blocks.
@@ -57,13 +61,33 @@ public record DataDirectory(
     ///
     /// @return false if it is being opened
     boolean setAside(TopicPartition name) {
-        synchronized (claimed) {
-            if (!unopened.contains(name) || claimed.contains(name)) return false;
-            LogName.setAside(disk, name);
-            unopened.remove(name);
-        }
+        if (!renameFound(name, () -> LogName.setAside(disk, name))) return false;
         disk.syncDirectory(Path.ROOT);
         return true;
+    }
+
+    /// Has `rename` take a found log away, unless the log is being opened.
+    boolean renameFound(TopicPartition name, Runnable rename) {
+        synchronized (claimed) {
+            if (!unopened.contains(name) || claimed.contains(name)) return false;
+            rename.run();
+            unopened.remove(name);
+            revived.remove(name);
+            return true;
+        }
+    }
+
+    /// A kept log has its old name again, and counts as found from now on.
+    void revive(TopicPartition name, OpeningHints hints) {
+        revived.put(name, hints);
+        disclaim(name);
+        unopened.add(name);
+    }
+
+    /// What to open a found log with.
+    OpeningHints hints(TopicPartition name, long nowMs) {
+        OpeningHints ofUndelete = revived.get(name);
+        return ofUndelete != null ? ofUndelete : inventory.hints(name, nowMs);
     }
 
     /// The same for a copy that an earlier life began.
@@ -80,7 +104,7 @@ public record DataDirectory(
     /// Whether logs lie here that were left uncleanly and that nobody has looked into since, perhaps because
     /// this life ended before it knew which ones are its own.
     boolean isDoubtful() {
-        return !inventory.isClean() && !unopened.isEmpty();
+        return !inventory.isClean() && !unopened.isEmpty() || !revived.isEmpty();
     }
 
     /// What an earlier life noted of the logs that this one has not opened.

@@ -34,6 +34,7 @@ public final class LogOpener {
     private final DataDirectories dirs;
     private final ReplicaPlaces places;
     private final StrayLogs strays;
+    private final KeptLogs kept;
     private final int filesMax;
     private final Failures failures;
     private final Map<Shard, Workbench[]> benches = new HashMap<>();
@@ -65,7 +66,8 @@ public final class LogOpener {
     public LogOpener(DataDirectories dirs, int filesMax, Failures failures) {
         this.dirs = dirs;
         this.places = new ReplicaPlaces(dirs);
-        this.strays = new StrayLogs(dirs, places, failures);
+        this.kept = new KeptLogs(dirs, places, failures);
+        this.strays = new StrayLogs(dirs, places, kept, failures);
         this.filesMax = filesMax;
         this.failures = failures;
     }
@@ -76,6 +78,10 @@ public final class LogOpener {
 
     public StrayLogs strays() {
         return strays;
+    }
+
+    public KeptLogs kept() {
+        return kept;
     }
 
     List<DataDirectory> directories() {
@@ -139,6 +145,10 @@ public final class LogOpener {
         try {
             for (Wanted each : job) {
                 if (!each.taken().compareAndSet(false, true)) continue;
+                if (!kept.prepare(each, shard.clock().wallMs())) {
+                    later.add(each);
+                    continue;
+                }
                 DataDirectory directory = choose(shard, each);
                 if (directory == null) {
                     failed.add(each);
@@ -201,8 +211,7 @@ public final class LogOpener {
             else strays.setOtherTopicsAside(wanted, directory);
         }
         if (found || promote(wanted.name(), directory)) {
-            Log log = directory.logs().open(
-                    bench, directory.inventory(), wanted.name(), settings, nowMs);
+            Log log = directory.logs().open(bench, directory.hints(wanted.name(), nowMs), wanted.name(), settings);
             tellLoss(log, directory);
             boolean isNew = log.topicId() == null && log.endOffset() == 0;
             if (isNew) log.topicId(wanted.topicId());

@@ -105,6 +105,11 @@ public final class ReplicaPlaces {
         held[indexOf(directory)]--;
     }
 
+    /// A kept log has come back.
+    synchronized void arrived(DataDirectory directory) {
+        held[indexOf(directory)]++;
+    }
+
     /// It could not be made there.
     synchronized void hadNoRoom(LogOpener.Wanted wanted, DataDirectory directory) {
         directory.disclaim(wanted.name());
@@ -150,8 +155,8 @@ public final class ReplicaPlaces {
 
     private static End end(DataDirectory directory, LogOpener.Wanted wanted, long nowMs) {
         try {
-            Log log = directory.logs().open(
-                    directory.inventory(), wanted.name(), wanted.tuning().log(), nowMs);
+            Log log = Log.open(
+                    directory.disk(), wanted.name(), wanted.tuning().log(), directory.hints(wanted.name(), nowMs));
             return new End(log.latestEpoch(), log.endOffset());
         } catch (DiskFault fault) {
             throw new Unreadable(directory, fault);

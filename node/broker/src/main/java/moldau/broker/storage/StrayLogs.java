@@ -1,5 +1,6 @@
 package moldau.broker.storage;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import moldau.base.fault.DiskFault;
 import moldau.log.TopicPartition;
@@ -16,9 +17,11 @@ public final class StrayLogs {
 
     private final DataDirectories dirs;
     private final ReplicaPlaces places;
+    private final KeptLogs kept;
     private final LogOpener.Failures failures;
 
-    StrayLogs(DataDirectories dirs, ReplicaPlaces places, LogOpener.Failures failures) {
+    StrayLogs(DataDirectories dirs, ReplicaPlaces places, KeptLogs kept, LogOpener.Failures failures) {
+        this.kept = kept;
         this.dirs = dirs;
         this.places = places;
         this.failures = failures;
@@ -62,11 +65,25 @@ public final class StrayLogs {
         for (DataDirectory each : dirs.found()) {
             if (dirs.isOffline(each.disk().dir())) continue;
             for (TopicPartition name : each.unopened()) {
-                if (!isOurs(name, nodeId, image)) setAside(each, name);
+                if (!isOurs(name, nodeId, image) && !isKept(each, () -> kept.keepFound(each, name, image))) {
+                    setAside(each, name);
+                }
             }
             for (TopicPartition name : each.futures().keySet()) {
-                if (!isOurs(name, nodeId, image)) setAside(each, name, "copy", each::setCopyAside);
+                if (!isOurs(name, nodeId, image) && !isKept(each, () -> kept.keepFoundCopy(each, name, image))) {
+                    setAside(each, name, "copy", each::setCopyAside);
+                }
             }
+        }
+        kept.strangersDone();
+    }
+
+    private boolean isKept(DataDirectory directory, BooleanSupplier keep) {
+        try {
+            return keep.getAsBoolean();
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.FULL) failures.failed(directory, fault);
+            return true;
         }
     }
 

@@ -114,7 +114,8 @@ public final class BrokerTier {
         return world.workApart("tier-" + purpose, () -> settings.get(count));
     }
 
-    private static ObjectStore bucket(World world, Settings store) {
+    /// Opens the bucket that `store` names. Backups use it too.
+    public static ObjectStore bucket(World world, Settings store) {
         ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
                 SettingsRefused.because("Remote storage is configured for S3, but the S3 client is not installed. Put"
                         + " its jars in lib/s3."));

@@ -7,6 +7,7 @@ import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TierExpiry;
 import moldau.log.tier.TieredId;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.KeptTopics;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.AllocateProducerIdsRequest;
@@ -68,8 +69,9 @@ final class DeletedTopics {
         if (!unknown.isEmpty() && doubted.isEmpty()) doubt(unknown);
     }
 
+    /// A topic that can be undeleted keeps its segments.
     private boolean exists(Uuid topicId) {
-        return all.shard.image().topic(topicId) != null;
+        return KeptTopics.isLiveOrKept(all.shard.image(), topicId);
     }
 
     private void doubt(Set<Uuid> topics) {

@@ -18,6 +18,7 @@ public final class Apis {
         var topics = new TopicApi(cluster, views);
         topics.answerOn(routes);
         new SettingApi(cluster, views, topics::forget).answerOn(routes);
+        new RecoveryApi(cluster, topics::forget).answerOn(routes);
         new MoveApi(cluster, views).answerOn(routes);
         new BalanceApi(cluster, memory).answerOn(routes);
         new TransactionApi(cluster, views).answerOn(routes);

@@ -45,7 +45,7 @@ const warnings = (it) =>
     .map((each) => ({
       ...each,
       tone: GRAVE.includes(each.rule) ? 'bad' : 'warn',
-      href: each.group ? toGroup(each.group) : each.rule === 'disk-fills' ? 'history' : 'cluster',
+      href: each.group ? toGroup(each.group) : ({ 'disk-fills': 'history', 'backup-fails': 'recovery' }[each.rule] ?? 'cluster'),
     }));
 
 /** Groups that are behind, and of which no warning says more. */

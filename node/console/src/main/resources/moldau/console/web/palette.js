@@ -39,6 +39,7 @@ function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
       act: () => copy(summary.bootstrap),
     });
   for (const [sign, text, href] of PAGES) things.push({ kind: 'Pages', icon: sign, text, href });
+  things.push({ kind: 'Pages', icon: 'back', text: 'Recovery: undelete, backups', href: 'recovery' });
   if (summary.node !== undefined)
     things.push({ kind: 'Pages', icon: 'history', text: 'History', href: 'history' });
   for (const g of groups.groups ?? [])

@@ -217,7 +217,13 @@ function plan() {
         {},
         `${readers.join(', ')} still ${readers.length === 1 ? 'consumes' : 'consume'} these records.`,
       ),
-    h('p.soft', {}, 'Records of a deleted topic cannot be recovered.'),
+    h(
+      'p.soft',
+      {},
+      'If the cluster keeps deleted topics, they are listed under ',
+      h('a.link', { href: 'recovery' }, 'Recovery'),
+      ' for some hours. Otherwise their records are gone at once.',
+    ),
     h(
       'div.row',
       {},

@@ -17,6 +17,7 @@ import moldau.broker.metrics.LastingFailure;
 import moldau.broker.share.QueueRoom.Shortage;
 import moldau.console.api.GroupSurvey;
 import moldau.console.api.Warning;
+import moldau.server.backup.BackupSchedule;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
 
@@ -83,7 +84,7 @@ final class Findings {
                     || !seen.groups().isWhole() && !named.contains(each.subject());
             case DISK_FILLS -> unmeasured.contains(each.id());
             case BALANCER_STALLED, BALANCE_ADVISED -> false;
-            case CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
+            case BACKUP_FAILS, CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
             case MIRROR_STOPPED, MIRROR_BEHIND -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED -> false;
         });
@@ -166,6 +167,16 @@ final class Findings {
                 "A TLS certificate of node " + node + (leftMs < 0 ? " has expired" : " expires in " + span(leftMs)),
                 "Clients cannot connect to listener " + listener + " without a valid certificate. Replace its keystore,"
                 + " or run moldau server renew.");
+    }
+
+    /// Each node reports for itself, because it may be the only one that cannot reach the location.
+    static List<Warning> of(BackupSchedule.Status backups, int node) {
+        if (backups.failure() == null && !backups.isOverdue()) return List.of();
+        String newest = backups.backups().isEmpty() ? "There is no complete backup in " + backups.location() + "."
+                : "The newest backup is " + backups.backups().getFirst().id() + ".";
+        return List.of(warning(WarningRule.BACKUP_FAILS, "", node,
+                backups.failure() == null ? "A backup is overdue" : "Backups are failing",
+                newest + (backups.failure() == null ? "" : " The last attempt failed: " + backups.failure() + ".")));
     }
 
     private Warning queue(String group, List<Shortage> shortages) {

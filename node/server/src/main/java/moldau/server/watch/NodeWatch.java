@@ -24,6 +24,7 @@ import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Warning;
 import moldau.console.history.NodeHistory;
+import moldau.server.backup.BackupSchedule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +74,8 @@ public final class NodeWatch implements AutoCloseable {
     private boolean isDiskRefusing;
     private long repeatedMs;
     private volatile Seen seen;
+    /// Null if the node has no schedule.
+    private BackupSchedule backups;
 
     /// @param connection by which the node comes to its own cluster; gives null until it is ready
     public NodeWatch(Node node, Supplier<Map<String, String>> connection) {
@@ -98,6 +101,16 @@ public final class NodeWatch implements AutoCloseable {
     /// @throws moldau.broker.config.SettingsRefused if warnings would go nowhere, or a rule is misspelt
     public static void check(NodeSettings node) {
         WarningSettings.of(node.settings());
+    }
+
+    /// Has the warnings, the metrics and the console report on a schedule. Before [#start].
+    public void backups(BackupSchedule schedule) {
+        backups = schedule;
+    }
+
+    /// For the console; empty without a schedule.
+    public Map<String, Object> backupStatus() {
+        return backups == null ? Map.of() : backups.status().json();
     }
 
     /// Starts the balancer, and watches unless the node is one that nobody can ask and that has nobody to tell.
@@ -158,6 +171,7 @@ public final class NodeWatch implements AutoCloseable {
         Findings.Verdict verdict = findings.of(found, warnings.openIds());
         for (LastingFailure each : node.vitals().lastingFailures(id)) verdict.found().add(findings.of(each));
         verdict.found().addAll(balancer.warnings());
+        if (backups != null) verdict.found().addAll(Findings.of(backups.status(), id));
         verdict.found().removeIf(settings::isOff);
         for (Notice each : warnings.next(verdict, found.speaker(), found.atMs())) {
             if (each.isEnd()) LOG.info("{}", Printable.escape(each.text()));
@@ -195,6 +209,7 @@ public final class NodeWatch implements AutoCloseable {
     /// As of the last look.
     public void tell(Readings to) {
         balancer.tell(to);
+        if (backups != null) backups.tell(to);
         if (!(recent() instanceof Seen last)) return;
         for (WarningRule each : WarningRule.values()) to.value(OPEN, 0, "rule", each.word());
         for (Warning each : last.ours) {

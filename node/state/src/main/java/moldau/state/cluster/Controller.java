@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import moldau.base.Random;
 import moldau.state.Decision;
@@ -77,6 +78,8 @@ import moldau.wire.record.RegisterBrokerRecord;
 public final class Controller implements Machine<MetadataRecord> {
     /// A tick that had something to write is not repeated sooner, should the write have failed.
     private static final int TICK_PAUSE_MS = 20;
+    /// How often the controller looks for deleted topics whose time is over.
+    private static final int KEPT_CHECK_MS = 10_000;
 
     private final ControllerLimits limits;
     private final ConfigRules rules;
@@ -96,7 +99,9 @@ public final class Controller implements Machine<MetadataRecord> {
     private long idleDeadlineMs = NEVER;
     private long rebalanceDeadlineMs = NEVER;
     private long uncleanDeadlineMs = NEVER;
+    private long keptDeadlineMs = NEVER;
     private long pausedUntilMs;
+    private LongSupplier wallMs = () -> 0;
 
     /// @param from the image of a snapshot, or `ClusterImage.EMPTY`
     public Controller(
@@ -125,6 +130,9 @@ public final class Controller implements Machine<MetadataRecord> {
         if (record instanceof RegisterBrokerRecord it) registeredAt.put(it.brokerId(), offset);
         if (!(record instanceof NoOpRecord)) isBusy = true;
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
+        if (record instanceof ConfigRecord it && it.resourceName().equals(KeptTopics.RESOURCE.name())) {
+            keptDeadlineMs = Math.min(keptDeadlineMs, pausedUntilMs + KEPT_CHECK_MS);
+        }
         appliedEnd = offset + 1;
     }
 
@@ -135,8 +143,14 @@ public final class Controller implements Machine<MetadataRecord> {
         this.formerLeader = formerLeader;
     }
 
+    /// Gives the controller the wall clock, by which deleted topics expire. Before [#activate].
+    public void wallClock(LongSupplier wallMs) {
+        this.wallMs = wallMs;
+    }
+
     @Override
     public void activate(long nowMs) {
+        keptDeadlineMs = nextKeptCheckMs(nowMs);
         isActive = true;
         isBackupBehind = !OwnSettings.missingBackups(fold.image()).isEmpty();
         leases.begin(fold.image(), formerLeader, nowMs);
@@ -160,6 +174,7 @@ public final class Controller implements Machine<MetadataRecord> {
         long dueMs = isUnbegun() || fold.inTransaction() || isBackupBehind ? 0 : idleDeadlineMs;
         dueMs = Math.min(dueMs, rebalanceDeadlineMs);
         dueMs = Math.min(dueMs, uncleanDeadlineMs);
+        dueMs = Math.min(dueMs, keptDeadlineMs);
         dueMs = Math.min(dueMs, leases.nextLapseMs(fold.image()));
         return Math.max(dueMs, pausedUntilMs);
     }
@@ -187,12 +202,19 @@ public final class Controller implements Machine<MetadataRecord> {
         } else if (nowMs >= rebalanceDeadlineMs) {
             rebalanceDeadlineMs = nowMs + limits.rebalanceMs();
             new Elections(scene(), records).preferred();
+        } else if (nowMs >= keptDeadlineMs) {
+            keptDeadlineMs = nextKeptCheckMs(nowMs);
+            records.addAll(KeptTopics.expired(fold.image(), wallMs.getAsLong()));
         } else if (nowMs >= idleDeadlineMs) {
             idleDeadlineMs = nowMs + limits.idleMs();
             if (!isBusy) records.add(NoOpRecord.DEFAULT);
             isBusy = false;
         }
         return records;
+    }
+
+    private long nextKeptCheckMs(long nowMs) {
+        return fold.image().config(KeptTopics.RESOURCE).isEmpty() ? NEVER : nowMs + KEPT_CHECK_MS;
     }
 
     private boolean isUnbegun() {
@@ -266,7 +288,7 @@ public final class Controller implements Machine<MetadataRecord> {
     }
 
     public Decision<MetadataRecord, DeleteTopicsResponse> deleteTopics(DeleteTopicsRequest request, Vetting vetting) {
-        return new TopicDeletion(scene(), vetting).decide(request);
+        return new TopicDeletion(scene(), vetting, wallMs.getAsLong()).decide(request);
     }
 
     public Decision<MetadataRecord, CreatePartitionsResponse> createPartitions(
@@ -349,6 +371,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, AssignReplicasToDirsResponse> assignReplicasToDirs(
             AssignReplicasToDirsRequest request) {
+        if (!request.keptReports().isEmpty()) return Batches.cut(TopicKeeping.report(scene(), request));
         return Batches.cut(new PartitionRequests(scene()).assign(request));
     }
 

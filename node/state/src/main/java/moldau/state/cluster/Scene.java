@@ -23,6 +23,13 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
         return value != null ? value : rules.staticValue(ConfigResource.TOPIC, key);
     }
 
+    /// What holds for a broker setting on this node: its dynamic value, the one of all brokers, or the file's.
+    String brokerConfig(String key) {
+        String value = image.config(ConfigResource.broker(nodeId)).get(key);
+        if (value == null) value = image.config(ConfigResource.ALL_BROKERS).get(key);
+        return value != null ? value : rules.staticValue(ConfigResource.BROKER, key);
+    }
+
     int minIsr(String topic) {
         String value = topicConfig(topic, MIN_ISR);
         return value == null ? 1 : Integer.parseInt(value.strip());

@@ -72,19 +72,26 @@ final class ScramChange {
         if (upsertion.iterations() < ScramMechanism.ITERATIONS_MIN) {
             return unacceptable("Too few iterations");
         }
-        if (upsertion.saltedPassword().length == 0) return unacceptable("No password");
+        if (upsertion.saltedPassword().length == 0 && !hasKeys(upsertion)) return unacceptable("No password");
         if (upsertion.iterations() > ScramMechanism.ITERATIONS_MAX) return unacceptable("Too many iterations");
         return scene.image().metadataVersion() >= Features.METADATA_3_5_IV2 ? Problem.NONE
                 : new Problem(Errors.UNSUPPORTED_VERSION,
                         "The current metadata version does not support SCRAM");
     }
 
+    /// A restore has no password, only the keys that a cluster stored.
+    private static boolean hasKeys(AlterUserScramCredentialsRequest.Upsertion upsertion) {
+        int length = ScramMechanism.of(upsertion.mechanism()).serverKey(new byte[1]).length;
+        return upsertion.storedKey().length == length && upsertion.serverKey().length == length;
+    }
+
     private static MetadataRecord record(AlterUserScramCredentialsRequest.Upsertion upsertion) {
         ScramMechanism mechanism = ScramMechanism.of(upsertion.mechanism());
         byte[] salted = upsertion.saltedPassword();
+        byte[] storedKey = salted.length == 0 ? upsertion.storedKey() : mechanism.storedKey(salted);
+        byte[] serverKey = salted.length == 0 ? upsertion.serverKey() : mechanism.serverKey(salted);
         return SecurityRecords.record(new Scram.Key(mechanism.code(), upsertion.name()),
-                new Scram(upsertion.salt(), mechanism.storedKey(salted), mechanism.serverKey(salted),
-                        upsertion.iterations()));
+                new Scram(upsertion.salt(), storedKey, serverKey, upsertion.iterations()));
     }
 
     private static Problem unknownMechanism() {

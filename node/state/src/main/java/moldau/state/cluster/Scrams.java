@@ -8,7 +8,7 @@ import moldau.wire.Errors;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 
-/// DescribeUserScramCredentials: which mechanisms a user has, never the keys. A read of the image.
+/// DescribeUserScramCredentials: which mechanisms a user has. Only a backup asks for the keys. A read of the image.
 public final class Scrams {
     private Scrams() {
     }
@@ -18,8 +18,7 @@ public final class Scrams {
         var byUser = new TreeMap<String, List<DescribeUserScramCredentialsResponse.Credential>>();
         image.scrams().each((key, scram) ->
                 byUser.computeIfAbsent(key.user(), _ -> new ArrayList<>()).add(
-                        new DescribeUserScramCredentialsResponse.Credential(
-                                key.mechanism(), scram.iterations())));
+                        credential(key, scram, request.includeKeys())));
         var results = new ArrayList<DescribeUserScramCredentialsResponse.User>();
         if (request.users() == null || request.users().isEmpty()) {
             byUser.forEach((user, credentials) -> results.add(found(user, credentials)));
@@ -41,6 +40,13 @@ public final class Scrams {
             }
         });
         return DescribeUserScramCredentialsResponse.DEFAULT.withResults(results);
+    }
+
+    private static DescribeUserScramCredentialsResponse.Credential credential(
+            Scram.Key key, Scram scram, boolean withKeys) {
+        var credential = new DescribeUserScramCredentialsResponse.Credential(key.mechanism(), scram.iterations());
+        return !withKeys ? credential
+                : credential.withSalt(scram.salt()).withStoredKey(scram.storedKey()).withServerKey(scram.serverKey());
     }
 
     private static DescribeUserScramCredentialsResponse.User found(

@@ -21,7 +21,7 @@ import moldau.wire.record.TopicRecord;
 
 /// CreateTopics: each topic is checked and answered for itself; those that pass become records.
 final class TopicCreation {
-    private static final Set<String> MADE_BY_BROKERS =
+    static final Set<String> MADE_BY_BROKERS =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata");
     /// More partitions in one request would make one batch of the metadata log too large.
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
@@ -67,12 +67,14 @@ final class TopicCreation {
         for (var topic : request.topics()) {
             int count = topic.assignments().isEmpty()
                     ? topic.numPartitions() : topic.assignments().size();
+            if (KeptTopics.get(scene.image(), topic.undeleteId()) instanceof KeptTopic it) count = it.partitionCount();
             sum += count == -1 ? scene.rules().partitionsDefault() : Math.max(0, count);
         }
         return sum;
     }
 
     private CreateTopicsResponse.Topic create(CreateTopicsRequest.Topic topic) {
+        if (!topic.undeleteId().isZero()) return undelete(topic.name(), topic.undeleteId());
         Problem problem = checkName(topic.name());
         Map<String, String> configs = new LinkedHashMap<>();
         if (problem.isNone()) problem = checkConfigs(topic, configs);
@@ -85,6 +87,32 @@ final class TopicCreation {
             case Assignments.Assigned.To(List<Ids> replicas) ->
                     vetted(topic, configs, replicas);
         };
+    }
+
+    private CreateTopicsResponse.Topic undelete(String name, Uuid id) {
+        var done = CreateTopicsResponse.Topic.DEFAULT.withName(name).withTopicId(id).withConfigs(List.of());
+        // A client whose response got lost asks again.
+        if (scene.image().topic(name) instanceof TopicImage live && live.id().equals(id)) return done;
+        KeptTopic kept = KeptTopics.get(scene.image(), id);
+        if (kept == null || !kept.name().equals(name)) {
+            return refused(name, Errors.UNKNOWN_TOPIC_ID, "No deleted topic '" + name + "' with this id is kept.");
+        }
+        Problem problem = checkName(name);
+        if (problem.isNone()) problem = vetting.vet(new Vetting.OfPartitions(kept.partitionCount()));
+        if (problem.isNone()) problem = new TopicUndeletion(scene, kept).undelete(records);
+        return problem.isNone()
+                ? done.withNumPartitions(kept.partitionCount()) : refused(name, problem.code(), problem.message());
+    }
+
+    /// Adds the records of a topic and its settings. Its partitions have to follow.
+    static void addTopic(Uuid id, String name, Map<String, String> configs, List<MetadataRecord> records) {
+        records.add(TopicRecord.DEFAULT.withName(name).withTopicId(id));
+        configs.forEach((key, value) -> records.add(ConfigRecord.DEFAULT
+                .withResourceType(ConfigResource.TOPIC)
+                .withResourceName(name)
+                .withName(key)
+                .withValue(value)));
+        configs.forEach((key, value) -> OwnSettings.backUp(id, key, value, records));
     }
 
     private CreateTopicsResponse.Topic vetted(
@@ -192,13 +220,7 @@ final class TopicCreation {
     private CreateTopicsResponse.Topic created(
             String name, Map<String, String> configs, List<Ids> replicas) {
         Uuid id = newId();
-        records.add(TopicRecord.DEFAULT.withName(name).withTopicId(id));
-        configs.forEach((key, value) -> records.add(ConfigRecord.DEFAULT
-                .withResourceType(ConfigResource.TOPIC)
-                .withResourceName(name)
-                .withName(key)
-                .withValue(value)));
-        configs.forEach((key, value) -> OwnSettings.backUp(id, key, value, records));
+        addTopic(id, name, configs, records);
         for (int i = 0; i < replicas.size(); i++) {
             records.add(Assignments.record(scene, id, i, replicas.get(i)));
         }

@@ -22,13 +22,18 @@ final class TopicDeletion {
     private final Map<String, Integer> namesAsked = new HashMap<>();
     private final Map<Uuid, Integer> idsAsked = new HashMap<>();
     private final Set<Uuid> idsOfNames = new HashSet<>();
+    private final long wallMs;
+    private boolean isPurge;
+    private int keptPartitions;
 
-    TopicDeletion(Scene scene, Vetting vetting) {
+    TopicDeletion(Scene scene, Vetting vetting, long wallMs) {
+        this.wallMs = wallMs;
         this.scene = scene;
         this.vetting = vetting;
     }
 
     Decision<MetadataRecord, DeleteTopicsResponse> decide(DeleteTopicsRequest request) {
+        isPurge = request.purge();
         var asked = new ArrayList<DeleteTopicsRequest.Topic>(request.topics());
         for (String name : request.topicNames()) {
             asked.add(DeleteTopicsRequest.Topic.DEFAULT.withName(name));
@@ -87,6 +92,10 @@ final class TopicDeletion {
             return result(topic, Errors.TOPIC_DELETION_DISABLED, null);
         }
         TopicImage known = scene.image().topic(topic.topicId());
+        if (isPurge && KeptTopics.get(scene.image(), topic.topicId()) instanceof KeptTopic kept) {
+            KeptTopics.remove(scene.image(), kept.id(), records);
+            return DeleteTopicsResponse.Topic.DEFAULT.withName(kept.name()).withTopicId(kept.id());
+        }
         if (known == null) return result(topic, Errors.UNKNOWN_TOPIC_ID, null);
         if (idsOfNames.contains(known.id())) {
             return result(topic, Errors.INVALID_REQUEST, "The provided topic name maps to an ID"
@@ -96,8 +105,14 @@ final class TopicDeletion {
     }
 
     private DeleteTopicsResponse.Topic delete(TopicImage topic) {
-        Problem problem = vetting.vet(new Vetting.OfPartitions(topic.partitionCount()));
+        long keepMs = isPurge ? 0 : TopicKeeping.keepMs(scene, topic);
+        Problem problem = keepMs > 0 ? checkRoomToKeep(topic) : Problem.NONE;
+        if (problem.isNone()) problem = vetting.vet(new Vetting.OfPartitions(topic.partitionCount()));
         if (problem.isNone()) {
+            if (keepMs > 0) {
+                keptPartitions += topic.partitionCount();
+                TopicKeeping.keep(scene.image(), topic, wallMs, keepMs, records);
+            }
             records.add(RemoveTopicRecord.DEFAULT.withTopicId(topic.id()));
             OwnSettings.forget(scene.image(), topic, records);
         }
@@ -106,6 +121,19 @@ final class TopicDeletion {
                 .withTopicId(topic.id())
                 .withErrorCode(problem.code())
                 .withErrorMessage(problem.message());
+    }
+
+    /// A deletion and an undelete are each one batch of the metadata log, which has a limit.
+    private Problem checkRoomToKeep(TopicImage topic) {
+        int max = TopicCreation.PARTITIONS_PER_REQUEST_MAX;
+        if (topic.partitionCount() > max) {
+            return new Problem(Errors.POLICY_VIOLATION, "A topic with more than " + max + " partitions cannot be kept"
+                    + " for undelete. Delete it for good with `moldau topic delete --purge`.");
+        }
+        // Admin clients send the topics that get this error again.
+        boolean fits = keptPartitions + topic.partitionCount() <= max && records.size() < Batches.RECORDS_MAX / 2;
+        return fits ? Problem.NONE : new Problem(Errors.THROTTLING_QUOTA_EXCEEDED,
+                "Too many topics or partitions in one request. Delete this topic with the next request.");
     }
 
     private static DeleteTopicsResponse.Topic result(

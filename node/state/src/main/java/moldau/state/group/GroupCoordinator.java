@@ -34,6 +34,7 @@ import moldau.state.group.offsets.Commits;
 import moldau.state.group.offsets.Deletions;
 import moldau.state.group.offsets.Expiry;
 import moldau.state.group.offsets.Fetches;
+import moldau.state.group.offsets.KeptOffsets;
 import moldau.state.group.offsets.Offsets;
 import moldau.state.group.share.ShareGroup;
 import moldau.state.group.share.ShareLimits;
@@ -102,6 +103,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final Fetches fetches;
     private final Deletions deletions;
     private final Expiry expiry;
+    private final KeptOffsets keptOffsets;
     private final Descriptions descriptions;
     private final Downgrades downgrades;
     private final ConsumerFences fences;
@@ -116,12 +118,14 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private boolean active;
     private long wallAheadMs;
     private long expiryDeadlineMs = NEVER;
+    private long keptDeadlineMs = NEVER;
 
     /// @param random member ids come from it, so it must not be guessable
     public GroupCoordinator(
             GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
             StreamsLimits.OfGroup streamsLimits, Topics topics, Random random) {
         this.topics = topics;
+        keptOffsets = new KeptOffsets(offsets, topics);
         this.limits = limits;
         this.consumerLimits = consumerLimits;
         rebalances = new Rebalances(limits);
@@ -271,10 +275,16 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         }
     }
 
-    /// Topics were deleted, and with them every offset committed for them.
+    /// Topics were deleted, and with them every offset committed for them. The offsets of topics that can be undeleted
+    /// are set aside instead, and those of undeleted topics come back.
     ///
     /// @return answered with true when all is gone
     public Decision<GroupRecord, Boolean> topicsDeleted(Set<String> names) {
+        // If a write fails, a tick tries again.
+        keptDeadlineMs = 0;
+        List<GroupRecord> moves = keptOffsets.moves();
+        if (!moves.isEmpty()) return Decision.first(moves, () -> topicsDeleted(names));
+        keptDeadlineMs = NEVER;
         List<GroupRecord> records = deletions.deletedTopics(names);
         return records.size() < GroupLimits.RECORDS_MAX
                 ? Decision.of(records, true)
@@ -316,6 +326,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public void applyMarker(Transaction transaction, boolean committed, long offset) {
         for (String group : offsets.applyMarker(transaction, committed)) existsByOffsets(group);
+        if (keptOffsets.waitsForTransaction()) keptDeadlineMs = 0;
     }
 
     private void existsByOffsets(String group) {
@@ -330,6 +341,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public void activate(long nowMs) {
         active = true;
+        if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = nowMs;
         expiryDeadlineMs = nowMs + limits.retentionCheckMs();
         for (Group each : groups.all()) {
             switch (each) {
@@ -348,6 +360,12 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public Decision<GroupRecord, ?> tick(long nowMs) {
+        if (keptDeadlineMs <= nowMs) {
+            keptDeadlineMs = nowMs + GroupLimits.RETRY_MS;
+            List<GroupRecord> moves = keptOffsets.moves();
+            if (!moves.isEmpty()) return Decision.later(moves);
+            keptDeadlineMs = NEVER;
+        }
         var turn = new Turn(nowMs, nowMs + wallAheadMs);
         var downgraded = new ArrayList<String>();
         for (Group due = alarms.due(nowMs); due != null; due = alarms.due(nowMs)) {
@@ -377,6 +395,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     }
 
     private void expire(Turn turn) {
+        // A transaction may have committed offsets after their topic was deleted.
+        if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = turn.nowMs;
         List<GroupRecord> expired = expiry.expired(turn.wallMs);
         boolean more = expired.size() >= GroupLimits.RECORDS_MAX;
         expiryDeadlineMs = turn.nowMs + (more ? GroupLimits.RETRY_MS : limits.retentionCheckMs());
@@ -385,7 +405,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public long nextDeadlineMs() {
-        return active ? Math.min(expiryDeadlineMs, alarms.nextMs()) : NEVER;
+        return active ? Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), alarms.nextMs()) : NEVER;
     }
 
     @Override

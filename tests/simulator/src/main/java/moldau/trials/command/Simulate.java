@@ -27,7 +27,7 @@ import moldau.trials.simulation.Trace;
 ///         [--restarts N] [--loops N]
 ///   scale --clients N [--loops 1,4,16]       the traffic that brokers carry with so many event loops
 ///         [--brokers N] [--partitions N] [--spread PARTITIONS_PER_REQUEST] [--megabytes N]
-///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything|mirroring
+///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything|mirroring|undeleting
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
@@ -104,6 +104,7 @@ public final class Simulate {
             case "voting" -> Profile.Shape.VOTING;
             case "tended" -> Profile.Shape.tended(seed);
             case "transacting" -> Profile.Shape.transacting(seed);
+            case "undeleting" -> Profile.Shape.undeleting(seed);
             case "everything" -> Profile.Shape.everything(seed);
             default -> throw new IllegalArgumentException("no shape " + options.text("shape", ""));
         };

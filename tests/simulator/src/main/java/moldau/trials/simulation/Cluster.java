@@ -128,6 +128,10 @@ final class Cluster {
             settings.put("transaction.state.log.min.isr", "" + storage.inSyncMin());
         }
         if (shape.isEverything()) EverythingProfile.settings(seed, storage, settings);
+        if (shape.isUndeleting()) {
+            settings.put("moldau.topic.undelete.hours", "1");
+            settings.put("moldau.topic.undelete.min.free.percent", "0");
+        }
         profile.tempo(seed).into(settings);
         return settings;
     }

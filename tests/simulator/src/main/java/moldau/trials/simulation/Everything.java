@@ -31,6 +31,8 @@ final class Everything implements Witness {
     private final PartitionOperator operator;
     private final QuotaOperator quotas;
     private final FinalProbes probes;
+    /// Null unless the shape is `undeleting`.
+    private final Undeleter undeleter;
 
     Everything(Stage stage, Cluster cluster, ReplicaLedger replicas, Tended tended) {
         this.stage = stage;
@@ -44,6 +46,7 @@ final class Everything implements Witness {
         this.operator = new PartitionOperator(stage, cluster, replicas, admin);
         this.quotas = new QuotaOperator(stage, cluster);
         this.probes = new FinalProbes(stage, cluster);
+        this.undeleter = stage.profile().shape().isUndeleting() ? new Undeleter(stage, cluster) : null;
     }
 
     /// A topic with small segments that keeps all its records.
@@ -65,11 +68,13 @@ final class Everything implements Witness {
         quotas.start();
         queue.start();
         pipeline.start(admin);
+        if (undeleter != null) undeleter.start();
     }
 
     /// @return false if there is nothing to do it to
     boolean happen(Fault fault, Aftermath aftermath) {
         if (fault.kind() == FaultKind.THROTTLE) return quotas.happen(fault, aftermath);
+        if (fault.kind() == FaultKind.DELETE_BY_MISTAKE) return undeleter.happen(fault);
         if (PartitionOperator.KINDS.contains(fault.kind())) return operator.happen(fault);
         storage.happen(fault, aftermath);
         return true;
@@ -127,6 +132,7 @@ final class Everything implements Witness {
         queue.readAgain();
         pipeline.readAgain();
         quotas.stop();
+        if (undeleter != null) undeleter.readAgain();
         probes.start(cluster.image());
     }
 
@@ -137,7 +143,9 @@ final class Everything implements Witness {
         if (missing.isEmpty()) missing = probes.whatIsMissing();
         if (!missing.isEmpty()) return missing;
         ClusterImage image = cluster.image();
-        return image == null ? "nobody leads the quorum" : storage.whatIsMissing(image);
+        if (image == null) return "nobody leads the quorum";
+        if (undeleter != null) missing = undeleter.whatIsMissing(image);
+        return missing.isEmpty() ? storage.whatIsMissing(image) : missing;
     }
 
     void audit() {

@@ -28,6 +28,8 @@ final class EverythingProfile {
     private static final int SEQUELS_FROM = 1_250_000;
     private static final int OPERATIONS_FROM = 1_300_000;
     private static final int SERVICE_FAULTS_FROM = 1_400_000;
+    private static final int MISTAKES_FROM = 1_500_000;
+    private static final int MISTAKE_SEQUELS_FROM = 50_000;
 
     private static final String SETTINGS = """
             remote.log.storage.system.enable=true
@@ -64,7 +66,7 @@ final class EverythingProfile {
     private EverythingProfile() {}
 
     private static Profile.Shape cluster(int controllers, int brokers, boolean combined, int disks) {
-        return new Profile.Shape(controllers, brokers, combined, disks, true, true, true);
+        return new Profile.Shape(controllers, brokers, combined, disks, true, true, true, false);
     }
 
     static Profile.Shape shape(long seed) {
@@ -129,6 +131,7 @@ final class EverythingProfile {
                 300 << chance.below(3), troubles, nanos));
         faults.addAll(Fault.drawn(seed, "service", SERVICE_FAULTS_FROM, some(FaultKind.OF_SERVICES, chance),
                 800 << chance.below(2), troubles, nanos));
+        if (profile.shape().isUndeleting()) faults.addAll(mistakes(seed, profile, nanos));
         if (fullNanos > 0) {
             int victim = DiskHarm.victim(profile.shape().machines() - 1, profile.shape().machines(), 1);
             faults.add(new Fault(FULL_DISK_NUMBER, FaultKind.FILL_DISK, nanos, fullNanos, victim, 1));
@@ -151,6 +154,22 @@ final class EverythingProfile {
         }
         if (!deletesRecords || chance.below(2) == 0) return Optional.empty();
         return Optional.of(new Fault(number, FaultKind.REPLICATE, atNanos, 0, fault.victim(), chance.below(1 << 8)));
+    }
+
+    /// Deletions by mistake. Half of them are followed at once by a crash, before the logs can all be flushed.
+    private static List<Fault> mistakes(long seed, Profile profile, long nanos) {
+        var faults = new ArrayList<Fault>();
+        var kinds = List.of(FaultKind.DELETE_BY_MISTAKE);
+        for (Fault each : Fault.drawn(seed, "mistake", MISTAKES_FROM, kinds, 700, profile.troubles(), nanos)) {
+            faults.add(each);
+            var chance = new Chance(seed, "after a mistake", each.number());
+            long atNanos = each.atNanos() + chance.below(2) * each.lastsNanos() + chance.tail(SECOND / 50);
+            if (chance.below(2) == 0 || atNanos >= nanos) continue;
+            faults.add(new Fault(each.number() - MISTAKES_FROM + MISTAKE_SEQUELS_FROM,
+                    chance.below(2) == 0 ? FaultKind.KILL : FaultKind.CUT_POWER, atNanos, SECOND / 5,
+                    chance.below(profile.shape().machines()), 0));
+        }
+        return faults;
     }
 
     /// Whether a fault is for [Everything] to carry out.

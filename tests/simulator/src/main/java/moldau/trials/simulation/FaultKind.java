@@ -106,7 +106,9 @@ public enum FaultKind {
     /// They take ten times as long.
     SLOW_STORE("F80", 1, On.CLUSTER),
     /// All clients get low quotas for a while.
-    THROTTLE("F57", 3, On.CLUSTER);
+    THROTTLE("F57", 3, On.CLUSTER),
+    /// A topic in use is deleted, and undeleted a moment later. Drawn apart, see [Undeleter].
+    DELETE_BY_MISTAKE("F90", 1, On.CLUSTER);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
     static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
@@ -124,7 +126,7 @@ public enum FaultKind {
     /// What befalls the object store and the quotas, with draws of its own.
     static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
-            RETIRE, ROT, FLOOD);
+            RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE);
 
     /// Whom it befalls.
     enum On { MACHINE, ANY_HOST, TWO_HOSTS, ALL, CLUSTER }

@@ -17,6 +17,7 @@ import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
 import moldau.client.TopicPartition;
+import moldau.log.KeptLog;
 import moldau.log.SmallFile;
 import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
@@ -126,6 +127,10 @@ final class Machine implements Resident {
         String name = partition.toString();
         Path directory = Path.ROOT.child(name);
         Home other = null;
+        // A broker that has not yet heard of an undelete still keeps the log under another name.
+        var log = new moldau.log.TopicPartition(partition.topic(), partition.partition());
+        Path kept = topic == null ? null : new KeptLog(topic, log).directory();
+        for (LogDir dir : dirs) if (kept != null && host.disk(dir).exists(kept)) return new Home(host.disk(dir), kept);
         for (LogDir dir : dirs) {
             SimDisk disk = host.disk(dir);
             Home home = disk.exists(directory) ? new Home(disk, directory) : null;

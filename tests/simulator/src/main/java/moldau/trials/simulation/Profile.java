@@ -21,9 +21,10 @@ public record Profile(
     /// @param isTended whether operators delete records of a topic, and change how it is kept, see [Tended]
     /// @param isTransacting whether a topic is written in transactions, see [Accounts]
     /// @param isEverything whether all other features are on as well, see [Everything]
+    /// @param isUndeleting whether topics in use are also deleted and undeleted, see [Undeleter]
     public record Shape(
             int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting,
-            boolean isEverything) {
+            boolean isEverything, boolean isUndeleting) {
         /// One node that is everything.
         public static final Shape SINGLE = new Shape(1, 1, true, 1, false);
         /// One controller, three brokers.
@@ -43,7 +44,7 @@ public record Profile(
 
         /// One without transactions.
         public Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended) {
-            this(controllers, brokers, combined, disks, isTended, false, false);
+            this(controllers, brokers, combined, disks, isTended, false, false, false);
         }
 
         public static Shape drawn(long seed) {
@@ -67,12 +68,18 @@ public record Profile(
         /// One of those clusters that have [Accounts]. No seed draws it by itself, so that each stays the run it is.
         public static Shape transacting(long seed) {
             Shape of = TENDED.get(new Chance(seed, "transacting", 0).below(TENDED.size()));
-            return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true, false);
+            return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true, false, false);
         }
 
         /// One of those clusters that have [Everything] on. No seed draws it by itself either.
         public static Shape everything(long seed) {
             return EverythingProfile.shape(seed);
+        }
+
+        /// As [#everything], with topics that are deleted by mistake.
+        public static Shape undeleting(long seed) {
+            Shape of = everything(seed);
+            return new Shape(of.controllers, of.brokers, of.combined, of.disks, true, true, true, true);
         }
 
         /// Whether topics, replicas and disks come and go.

@@ -6,6 +6,8 @@ import java.util.List;
 import moldau.base.sim.Chance;
 import moldau.broker.partition.Partition;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.message.CreateTopicsRequest;
 
@@ -78,6 +80,7 @@ final class RemoteStorage {
     String whatIsMissing(ClusterImage image) {
         var folders = new HashSet<String>();
         for (var entry : image.topics()) folders.add(entry.getValue().name() + '-' + entry.getValue().id());
+        for (KeptTopic each : KeptTopics.all(image)) folders.add(each.name() + '-' + each.id());
         for (String key : objects.keys()) {
             boolean isLeftOver = !folders.contains(key.substring(0, key.indexOf('/'))) && !objects.isLate(key);
             if (isLeftOver) return "I72: the topic of " + key + " is deleted, and the object is not";

@@ -53,6 +53,18 @@ class EverythingTest {
         assertEquals(Set.of(), unsent, "requests that were never sent");
     }
 
+    /// One broker, and four brokers with two disks each, whose group has offsets in an open transaction at a deletion.
+    @Test
+    @org.junit.jupiter.api.Tag("long")
+    void topicsThatAreDeletedByMistakeComeBackWhole() {
+        for (long seed : List.of(0x0L, 0xaL)) {
+            Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.undeleting(seed))));
+
+            assertTrue(report.held(), () -> "./moldau simulate run " + seed + " --shape undeleting\n" + report);
+            assertTrue(report.reached().containsKey("a topic was undeleted"));
+        }
+    }
+
     @Test
     @org.junit.jupiter.api.Tag("long")
     void theSamePlanIsTheSameRun() {

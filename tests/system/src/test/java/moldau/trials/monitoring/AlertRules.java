@@ -38,6 +38,8 @@ final class AlertRules {
                     "The balancer cannot make a move that is needed. The console's Cluster page says why."),
             warning("BalanceAdvised", 0, warned("balance-advised"),
                     "Replicas or leaders should move. The console's Cluster page shows which."),
+            warning("BackupFails", 0, warned("backup-fails"),
+                    "Scheduled backups fail or are overdue. The node's log says why."),
             warning("QueueAtLimit", 0, warned("queue-at-limit"),
                     "Share group {{ $labels.subject }} holds back due records. The node's log says why."),
             warning("MirrorStopped", 0, warned("mirror-stopped"),

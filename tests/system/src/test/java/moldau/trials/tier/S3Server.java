@@ -9,7 +9,7 @@ import java.util.Map;
 import moldau.trials.nodes.FreePort;
 
 /// `s3proxy` in a process of its own on the loopback address, with one bucket in a folder. It checks signatures.
-final class S3Server implements AutoCloseable {
+public final class S3Server implements AutoCloseable {
     private static final Path JAR = Path.of("target", "s3proxy", "s3proxy.jar").toAbsolutePath();
 
     final Path bucket;
@@ -17,7 +17,7 @@ final class S3Server implements AutoCloseable {
     private final int port = FreePort.next();
     private Process process;
 
-    S3Server(Path home) throws Exception {
+    public S3Server(Path home) throws Exception {
         this.home = home;
         this.bucket = Files.createDirectories(home.resolve("buckets").resolve("tier"));
         Files.write(home.resolve("s3proxy.conf"), List.of("s3proxy.endpoint=" + endpoint(),
@@ -31,7 +31,7 @@ final class S3Server implements AutoCloseable {
     }
 
     /// What a broker has to be told.
-    Map<String, String> settings() {
+    public Map<String, String> settings() {
         return Map.of("rsm.config.storage.s3.bucket.name", "tier", "rsm.config.storage.s3.region", "us-east-1",
                 "rsm.config.storage.s3.endpoint.url", endpoint(), "rsm.config.storage.aws.access.key.id", "trial",
                 "rsm.config.storage.aws.secret.access.key", "trial-secret", "rsm.config.key.prefix", "cluster/");

@@ -46,6 +46,9 @@ public record NewNode(
     /// Beside the settings until the node has become a voter, which it asks for once: who leaves stays out.
     public static final String JOINS_QUORUM = "joins-quorum";
 
+    /// For how long nodes that our commands create keep deleted topics.
+    public static final String UNDELETE_HOURS = "24";
+
     private static final int PORT_MAX = 65_000;
 
     /// An id that begins with a hyphen is drawn again, because Apache Kafka's tools would read it as an option.
@@ -109,6 +112,7 @@ public record NewNode(
         settings.put("broker.session.timeout.ms", "1000");
         settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
         settings.put("auto.create.topics.enable", "false");
+        settings.put(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), UNDELETE_HOURS);
         settings.put("group.initial.rebalance.delay.ms", "0");
         settings.put("default.replication.factor", replicas);
         // But while it gets its second, it would take no records; so this is raised once they all have it.

@@ -30,7 +30,7 @@ import moldau.wire.message.DescribeConfigsResponse.Config;
 final class InheritedSettings {
     private static final Pattern COPIED = Pattern.compile("(remote|rsm\\.config|rlmm\\.config|log|compression|group"
             + "|offsets?|share|transaction|transactional|errors)\\..*"
-            + "|moldau\\.(balance|warnings|topic\\.undelete)(\\..*)?"
+            + "|moldau\\.(backup|balance|warnings|topic\\.undelete)(\\..*)?"
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
             + "|(auto\\.create\\.topics|delete\\.topic|unclean\\.leader\\.election)\\.enable");
@@ -65,7 +65,10 @@ final class InheritedSettings {
         own.putAll(EnvironmentSettings.read(terminal.environment()));
         own.putAll(given.pairs("--set"));
         try {
-            return new InheritedSettings(own, terminal.err()).from(configured(cluster.admin()));
+            SortedMap<String, String> configured = configured(cluster.admin());
+            // A new node keeps deleted topics by default, but not in a cluster that does not.
+            configured.putIfAbsent(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), "0");
+            return new InheritedSettings(own, terminal.err()).from(configured);
         } catch (Refused e) {
             terminal.err().println("warning the cluster's settings, such as those for remote storage, were not copied: "
                     + e.getMessage());

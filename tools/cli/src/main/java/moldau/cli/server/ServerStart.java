@@ -66,10 +66,13 @@ public final class ServerStart {
             new EmptiedDisk(given, Path.of(file), settings).rejoin(terminal);
             settings = NodeOptions.read(given, file, environment);
         }
+        Map<String, String> undelete = isDevelopment ? DevelopmentUndelete.defaults(settings) : Map.of();
+        if (!undelete.isEmpty()) settings = NodeOptions.read(given, file, environment, undelete);
         if (isMade) warnOfOtherAddress(terminal, given, settings, file);
         log(environment, !isTold, settings);
         Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"));
         Server server = started.server();
+        if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
         RuntimeException why = server.node().broken().join();

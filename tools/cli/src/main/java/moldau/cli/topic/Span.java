@@ -78,7 +78,8 @@ public record Span(Point from, Point to) {
         }
     }
 
-    private static long time(String text, long nowMs) {
+    /// A time as people type it: a date, a date and time, milliseconds since 1970, or `-2h`.
+    public static long time(String text, long nowMs) {
         if (text.startsWith("-")) {
             long ms = Durations.msOrNone(text.substring(1));
             if (ms < 0) throw new NumberFormatException(text);

@@ -37,12 +37,13 @@ public final class Topic {
             case "alter" -> alter(terminal, rest);
             case "trim" -> TopicTrim.run(terminal, rest);
             case "delete" -> delete(terminal, rest);
+            case "undelete" -> TopicUndelete.run(terminal, rest);
             // As others spell what we have as commands of their own.
             case "list", "ls" -> Topics.run(terminal, rest);
             case "produce" -> Produce.run(terminal, rest);
             case "consume" -> Consume.run(terminal, rest);
             default -> throw Failure.unknownVerb("moldau topic", verb,
-                    List.of("create", "describe", "alter", "trim", "delete", "list", "produce", "consume"));
+                    List.of("create", "describe", "alter", "trim", "delete", "undelete", "list", "produce", "consume"));
         };
     }
 
@@ -230,18 +231,22 @@ public final class Topic {
     }
 
     private static int delete(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar("moldau topic delete NAME... [--yes]")
+        Arguments given = Session.read(terminal, Session.grammar("moldau topic delete NAME... [--purge] [--yes]")
+                .flag("--purge", "delete for good: keep nothing to undelete, also of earlier topics of this name")
                 .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic name is required");
         for (String name : given.words()) {
             int exit = Session.run(terminal, given, name, cluster -> {
-                int partitions = cluster.topic(name).partitions().size();
+                if (given.has("--purge")) return TopicUndelete.purge(terminal, given, cluster, name);
+                MetadataResponse.Topic topic = cluster.topic(name);
+                int partitions = topic.partitions().size();
                 String plan = "This will delete " + name + " (" + count(partitions,
                         "partition") + ") with all records.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
                 cluster.admin().deleteTopic(name);
                 terminal.out().println("deleted " + name);
+                TopicUndelete.tellIfKept(terminal, cluster, topic);
                 return Exit.OK;
             });
             if (exit != Exit.OK) return exit;

@@ -13,6 +13,19 @@ public interface Topics {
     /// How many partitions the topic has, 0 if there is no such topic.
     int partitionCount(String name);
 
+    /// A deleted topic that can still be undeleted, so that what groups know about it has to stay.
+    record Kept(String name, int partitionCount) {}
+
+    /// @return null if the topic is in use or is gone for good
+    default Kept kept(Uuid id) {
+        return null;
+    }
+
+    /// As [#name], but also of a topic that is [#kept].
+    default String lastName(Uuid id) {
+        return kept(id) instanceof Kept it ? it.name() : name(id);
+    }
+
     /// All topics there are.
     Iterable<String> names();
 

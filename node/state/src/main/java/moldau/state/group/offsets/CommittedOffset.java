@@ -32,6 +32,11 @@ record CommittedOffset(
                 recordOffset);
     }
 
+    OffsetCommitValue value() {
+        return OffsetCommitValue.DEFAULT.withOffset(offset).withLeaderEpoch(leaderEpoch).withMetadata(metadata)
+                .withCommitTimestamp(commitWallMs).withTopicId(topicId);
+    }
+
     /// Whether it was committed for another topic that once had the same name.
     boolean isOfAnother(Uuid topicId) {
         return !topicId.isZero() && !this.topicId.isZero() && !this.topicId.equals(topicId);

@@ -129,7 +129,9 @@ public final class Deletions {
         var records = new ArrayList<GroupRecord>();
         for (String group : offsets.groups()) {
             for (Partition each : offsets.of(group).keySet()) {
-                if (deleted.contains(each.topic())) records.add(tombstone(group, each));
+                boolean isGone = deleted.contains(each.topic())
+                        && topics.kept(offsets.get(group, each).topicId()) == null;
+                if (isGone) records.add(tombstone(group, each));
                 if (records.size() == GroupLimits.RECORDS_MAX) return records;
             }
         }

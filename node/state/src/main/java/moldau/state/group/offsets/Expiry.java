@@ -64,7 +64,7 @@ public final class Expiry {
 
     private boolean isExpired(
             Group group, Partition partition, CommittedOffset committed, long wallMs) {
-        if (offsets.isPending(group.id(), partition)) return false;
+        if (offsets.isPending(group.id(), partition) || KeptOffsets.isKept(partition)) return false;
         long sinceWallMs = committed.commitWallMs();
         switch (group) {
             case ClassicGroup classic -> {

@@ -126,6 +126,11 @@ public final class Fetches {
                     var partition = new Partition(name, index);
                     CommittedOffset committed = offsets.get(group, partition);
                     if (committed != null && committed.isOfAnother(id)) committed = null;
+                    if (committed == null) committed = KeptOffsets.notYetBack(offsets, group, topics.id(name), index);
+                    // Consumers ask for stable offsets. Tools do not, and see that the topic has none.
+                    if (committed == null && stable && topics.id(name).isZero()) {
+                        committed = KeptOffsets.ofDeleted(offsets, topics, group, partition);
+                    }
                     partitions.add(partition(group, partition, committed, stable));
                 }
             }
@@ -144,6 +149,7 @@ public final class Fetches {
         List<OffsetFetchResponse.GroupPartition> partitions = List.of();
         for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group).entrySet()) {
             Partition partition = each.getKey();
+            if (KeptOffsets.isKept(partition)) continue;
             Uuid id = version >= TOPIC_IDS_SINCE ? topics.id(partition.topic()) : Uuid.ZERO;
             // By id a topic that is gone cannot be named.
             if (version >= TOPIC_IDS_SINCE && id.isZero()) continue;

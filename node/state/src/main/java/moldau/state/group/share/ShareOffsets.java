@@ -48,7 +48,8 @@ public final class ShareOffsets {
         if (found == null) return Decision.answer(ShareErrands.none(Leave.GRANTED));
         if (!(found instanceof ShareGroup group)) return notFound(id);
         var questions = new ArrayList<StateQuestion>();
-        group.topics().existing(topics).initialized().byTopic().forEach((topic, partitions) -> {
+        Assignment inUse = group.topics().initialized().only(topic -> topics.name(topic) != null);
+        inUse.byTopic().forEach((topic, partitions) -> {
             for (int each : partitions) questions.add(new StateQuestion.Summarize(new SharePartitionKey(id, topic,
                     each)));
         });
@@ -139,7 +140,9 @@ public final class ShareOffsets {
     }
 
     static List<StateQuestion> deletions(ShareGroup group, Uuid topic, Topics topics) {
-        return IntStream.range(0, topics.partitionCount(topics.name(topic)))
+        int count = topics.kept(topic) instanceof Topics.Kept it
+                ? it.partitionCount() : topics.partitionCount(topics.name(topic));
+        return IntStream.range(0, count)
                 .<StateQuestion>mapToObj(it -> new StateQuestion.Delete(new SharePartitionKey(group.id(), topic, it)))
                 .toList();
     }

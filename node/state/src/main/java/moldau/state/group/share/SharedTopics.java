@@ -33,9 +33,9 @@ public record SharedTopics(Assignment initializing, Assignment initialized, Sort
         return all.build();
     }
 
-    /// Without the topics that are gone, which share coordinators forget by themselves.
+    /// Without the topics that are gone for good, which share coordinators forget by themselves.
     public SharedTopics existing(Topics topics) {
-        Predicate<Uuid> exists = id -> topics.name(id) != null;
+        Predicate<Uuid> exists = id -> topics.lastName(id) != null;
         var left = new TreeSet<>(deleting);
         left.removeIf(exists.negate());
         return new SharedTopics(initializing.only(exists), initialized.only(exists), left);
@@ -44,12 +44,13 @@ public record SharedTopics(Assignment initializing, Assignment initialized, Sort
     /// Of [#existing] ones.
     ShareGroupStatePartitionMetadataValue value(Topics topics) {
         return new ShareGroupStatePartitionMetadataValue(rows(initializing, topics), rows(initialized, topics),
-                deleting.stream().map(id -> new DeletingTopic(id, topics.name(id))).toList());
+                deleting.stream().map(id -> new DeletingTopic(id, topics.lastName(id))).toList());
     }
 
     private static List<TopicPartitions> rows(Assignment partitions, Topics topics) {
         var rows = new ArrayList<TopicPartitions>();
-        partitions.byTopic().forEach((id, all) -> rows.add(new TopicPartitions(id, topics.name(id), List.copyOf(all))));
+        partitions.byTopic().forEach((id, all) ->
+                rows.add(new TopicPartitions(id, topics.lastName(id), List.copyOf(all))));
         return rows;
     }
 

@@ -1,0 +1,157 @@
+package moldau.broker.controller;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Shard;
+import moldau.broker.storage.KeptLogs;
+import moldau.log.TopicPartition;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
+import moldau.state.cluster.PartitionImage;
+import moldau.wire.Errors;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+import moldau.wire.message.AssignReplicasToDirsRequest.KeptReport;
+import moldau.wire.message.AssignReplicasToDirsResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells the controller what has become of this broker's replicas of deleted topics: that they are flushed, that they
+/// were found or lost after a restart, or that a filling disk needs their space. It lives on one event loop of
+/// the broker, and does nothing while no topic is kept.
+public final class KeptTopicReports implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptTopicReports.class);
+    private static final long PAUSE_NANOS = 500_000_000L;
+    private static final int REPORTS_MAX = 100;
+    private static final Metric TOPICS = Metric.gauge("moldau.server", "DeletedTopics", "Count",
+            "Deleted topics that can still be undeleted");
+    private static final Metric BYTES = Metric.gauge("moldau.server", "DeletedTopics", "SizeBytes",
+            "Disk space that this broker uses for deleted topics");
+    private static final Metric PURGED = Metric.total("moldau.server", "DeletedTopics", "PurgedForSpace",
+            "Deleted topics that this broker had purged early, because a disk was filling");
+
+    private final int nodeId;
+    private final Shard shard;
+    private final KeptLogs logs;
+    private final ControllerChannel controller;
+    private final LongSupplier brokerEpoch;
+    private final IntSupplier freePercent;
+    /// The deletions about which there is nothing more to find out. Only one job at a time uses it.
+    private final Set<KeptTopic> settled = new HashSet<>();
+    private volatile int keptCount;
+    private volatile long purgedCount;
+    private boolean isBusy;
+    private boolean isStopped;
+
+    /// @param freePercent of each disk, which no deleted topic may take
+    public KeptTopicReports(int nodeId, Shard shard, KeptLogs logs, ControllerChannel controller,
+            LongSupplier brokerEpoch, IntSupplier freePercent) {
+        this.nodeId = nodeId;
+        this.shard = shard;
+        this.logs = logs;
+        this.controller = controller;
+        this.brokerEpoch = brokerEpoch;
+        this.freePercent = freePercent;
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        if (delta.configs().contains(KeptTopics.RESOURCE)) keptCount = KeptTopics.all(delta.after()).size();
+        if (!isBusy) lookLater();
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+
+    /// On any thread.
+    public void tell(Readings to) {
+        to.value(TOPICS, keptCount);
+        to.value(BYTES, logs.sizeBytes());
+        to.count(PURGED, purgedCount);
+    }
+
+    private void lookLater() {
+        isBusy = keptCount > 0 && !isStopped;
+        if (isBusy) shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::look);
+    }
+
+    private void look() {
+        ClusterImage image = shard.image();
+        long epoch = brokerEpoch.getAsLong();
+        if (isStopped || image.broker(nodeId) == null || image.broker(nodeId).epoch() != epoch) {
+            lookLater();
+            return;
+        }
+        int percent = freePercent.getAsInt();
+        var reports = new ArrayList<KeptReport>();
+        shard.work().run(null, () -> gather(image, epoch, percent, reports), shard.loop(), failure -> {
+            if (failure != null) LOG.warn("Cannot look at the logs of deleted topics: {}", failure.toString());
+            if (reports.isEmpty()) lookLater();
+            else send(image, epoch, List.copyOf(reports.subList(0, Math.min(reports.size(), REPORTS_MAX))));
+        });
+    }
+
+    private void gather(ClusterImage image, long epoch, int percent, List<KeptReport> to) {
+        List<KeptTopic> kept = KeptTopics.all(image);
+        for (KeptTopic each : logs.inTheWay(kept, percent)) to.add(about(each).withNeedsSpace(true));
+        settled.retainAll(new HashSet<>(kept));
+        for (KeptTopic each : kept) {
+            if (!settled.contains(each)) gather(image, each, epoch > each.brokerEpochMax(), to);
+        }
+    }
+
+    private void gather(ClusterImage image, KeptTopic topic, boolean hasRestarted, List<KeptReport> to) {
+        List<PartitionImage> partitions = KeptTopics.partitions(image, topic);
+        List<Integer> own = IntStream.range(0, partitions.size())
+                .filter(i -> partitions.get(i).complete().with(partitions.get(i).lastKnownElr()).has(nodeId))
+                .boxed().toList();
+        KeptTopic.Replicas known = KeptTopics.replicas(image, topic.id(), nodeId);
+        boolean isReported =
+                hasRestarted ? KeptTopics.isFound(image, topic.id(), nodeId) : known != KeptTopic.Replicas.UNKNOWN;
+        if (own.isEmpty() || known == KeptTopic.Replicas.LOST || isReported) {
+            settled.add(topic);
+        } else if (!hasRestarted) {
+            if (own.stream().allMatch(i -> logs.isFlushed(topic.id(), i))) to.add(about(topic).withIsFlushed(true));
+        } else if (logs.hasJudgedFoundLogs()) {
+            boolean isLost = own.stream().anyMatch(i -> logs.isLost(
+                    topic.id(), new TopicPartition(topic.name(), i), known == KeptTopic.Replicas.FLUSHED));
+            to.add(about(topic).withIsLost(isLost).withIsFound(!isLost));
+        }
+    }
+
+    private static KeptReport about(KeptTopic topic) {
+        return KeptReport.DEFAULT.withTopicId(topic.id()).withNextLeaderEpoch(topic.nextLeaderEpoch());
+    }
+
+    /// A report that gets lost is made again at the next look, because the metadata does not show it.
+    private void send(ClusterImage image, long epoch, List<KeptReport> reports) {
+        var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(nodeId).withBrokerEpoch(epoch)
+                .withKeptReports(reports);
+        controller.ask(request, 0, shard.loop(), answer -> {
+            var response = (AssignReplicasToDirsResponse) answer;
+            if (response.errorCode() == Errors.NONE && response.knowsKeptTopics()) {
+                for (KeptReport each : reports) log(KeptTopics.get(image, each.topicId()), each);
+            }
+            lookLater();
+        });
+    }
+
+    private void log(KeptTopic topic, KeptReport report) {
+        if (report.isLost()) LOG.warn("This broker no longer has its replicas of the deleted topic {}", topic.name());
+        if (!report.needsSpace()) return;
+        purgedCount++;
+        LOG.warn("The deleted topic {} was purged early, because a log directory is running out of space. It can no"
+                + " longer be undeleted", topic.name());
+    }
+}

@@ -1,0 +1,133 @@
+package moldau.broker.coordinator;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import moldau.base.fault.DiskFault;
+import moldau.broker.controller.ControllerChannel;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.log.Origin;
+import moldau.log.Producers;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
+import moldau.state.cluster.TopicImage;
+import moldau.state.transaction.Prepared;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.batch.EndMarker;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+import moldau.wire.message.AssignReplicasToDirsRequest.KeptReport;
+import moldau.wire.message.AssignReplicasToDirsResponse;
+
+/// Ends the transactions that were open in a topic when it was deleted, in case the topic is undeleted.
+///
+/// A deleted topic takes no marker, and a coordinator soon forgets how a transaction ended. So the coordinator has the
+/// controller store the outcome with the kept topic before it completes the transaction. After an undelete, each leader
+/// writes the stored outcomes as markers before it takes a record. On a shard's loop.
+public final class MissedMarkers implements Component {
+    /// A transaction that began this long after a deletion, by another node's clock, belongs to a newer topic.
+    private static final long CLOCK_SKEW_MS = 600_000;
+    private static final long AGAIN_NANOS = 100_000_000L;
+
+    private final int nodeId;
+    private final Shard shard;
+    private final ControllerChannel controller;
+    private final LongSupplier brokerEpoch;
+    private final Set<KeptReport> unsent = new LinkedHashSet<>();
+    private Map<String, List<KeptTopic>> keptByName = Map.of();
+    private boolean isAsking;
+    /// Apache Kafka's controller stores no outcomes, and transactions must not wait for it.
+    private boolean isControllerForeign;
+
+    public MissedMarkers(int nodeId, Shard shard, ControllerChannel controller, LongSupplier brokerEpoch) {
+        this.nodeId = nodeId;
+        this.shard = shard;
+        this.controller = controller;
+        this.brokerEpoch = brokerEpoch;
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        if (!delta.configs().contains(KeptTopics.RESOURCE)) return;
+        isControllerForeign = false;
+        keptByName = KeptTopics.all(delta.after()).stream().collect(Collectors.groupingBy(KeptTopic::name));
+        for (Uuid id : delta.topics()) {
+            TopicImage topic = delta.after().topic(id);
+            if (topic == null || !KeptTopics.hasOutcomes(delta.after(), id)) continue;
+            for (int i = 0; i < topic.partitionCount(); i++) {
+                if (shard.held(id, i) instanceof Partition partition) leads(partition);
+            }
+        }
+    }
+
+    /// Whether every kept topic that the transaction may have written to has its outcome. If not, the controller is
+    /// asked to store the outcome, and the caller asks again later.
+    boolean areStored(Prepared transaction) {
+        if (keptByName.isEmpty() || isControllerForeign) return true;
+        var value = transaction.value();
+        boolean areStored = true;
+        for (var participant : transaction.participants()) {
+            boolean isNameTaken = shard.image().topic(participant.topic()) != null;
+            for (KeptTopic topic : keptByName.getOrDefault(participant.topic(), List.of())) {
+                boolean isLater = value.transactionStartTimestampMs() > topic.deletedWallMs() + CLOCK_SKEW_MS;
+                if (isNameTaken && isLater) continue;
+                if (KeptTopics.hasOutcome(shard.image(), topic, value.producerId())) continue;
+                areStored = false;
+                unsent.add(KeptReport.DEFAULT.withTopicId(topic.id()).withNextLeaderEpoch(topic.nextLeaderEpoch())
+                        .withProducerId(value.producerId()).withProducerEpoch(value.producerEpoch())
+                        .withIsCommitted(transaction.committed()));
+            }
+        }
+        send();
+        return areStored;
+    }
+
+    private void send() {
+        if (isAsking || unsent.isEmpty()) return;
+        isAsking = true;
+        var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(nodeId).withBrokerEpoch(brokerEpoch.getAsLong())
+                .withKeptReports(List.copyOf(unsent));
+        unsent.clear();
+        controller.ask(request, 0, shard.loop(), answer -> {
+            var response = (AssignReplicasToDirsResponse) answer;
+            isAsking = false;
+            isControllerForeign = response.errorCode() == Errors.NONE && !response.knowsKeptTopics();
+        });
+    }
+
+    @Override
+    public void leads(Partition partition) {
+        if (!partition.isLeader() || !KeptTopics.hasOutcomes(shard.image(), partition.topicId())) return;
+        if (!shard.loadProducers(partition)) return;
+        var open = new ArrayList<Producers.State>();
+        partition.log().producers().forEach(each -> {
+            if (each.transactionStart() >= 0) open.add(each);
+        });
+        try {
+            boolean hasWritten = false;
+            for (Producers.State each : open) hasWritten |= end(partition, each);
+            // A full disk takes the markers back, so the partition is looked at until nothing is missing.
+            if (hasWritten) shard.loop().at(shard.clock().nowNanos() + AGAIN_NANOS, () -> leads(partition));
+        } catch (DiskFault fault) {
+            shard.broken(partition, fault);
+        }
+    }
+
+    /// @return whether the producer's transaction lacked a marker
+    private boolean end(Partition partition, Producers.State producer) {
+        int beganIn = partition.log().epochAt(producer.transactionStart());
+        KeptTopic.Outcome outcome =
+                KeptTopics.outcome(shard.image(), partition.topicId(), producer.producerId(), beganIn);
+        if (outcome == null || outcome.producerEpoch() < producer.epoch()) return false;
+        partition.append(new EndMarker(outcome.isCommitted(), Math.max(0, producer.coordinatorEpoch()))
+                .batch(producer.producerId(), outcome.producerEpoch(), shard.clock().wallMs()), Origin.COORDINATOR);
+        return true;
+    }
+}

@@ -1,0 +1,294 @@
+package moldau.broker.storage;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.fault.DiskFault;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
+import moldau.log.Flush;
+import moldau.log.KeptLog;
+import moldau.log.Log;
+import moldau.log.LogName;
+import moldau.log.OpeningHints;
+import moldau.log.Removal;
+import moldau.log.TopicPartition;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
+import moldau.state.cluster.PartitionImage;
+import moldau.wire.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// This broker's replicas of deleted topics that can still be undeleted. All event loops share it.
+///
+/// ```text
+///                  deleted                       undeleted
+///   open log ──────────────────► kept log ──────────────────► found log, which is opened like any other
+///   found log, after downtime ──►    └── no longer in the metadata: removed
+/// ```
+///
+/// A broker removes a kept log only after the controller has given up its topic, even when the disk is full.
+/// Otherwise an undelete could elect a replica that is empty.
+public final class KeptLogs {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptLogs.class);
+
+    private final DataDirectories dirs;
+    private final ReplicaPlaces places;
+    private final LogOpener.Failures failures;
+    private final NavigableMap<Key, Entry> entries = new ConcurrentSkipListMap<>();
+    private final AtomicReference<Seen> newest = new AtomicReference<>(new Seen(ClusterImage.EMPTY, -1));
+    /// Found logs that are about to be opened. Null once no found log can be taken for a stray any more.
+    private Set<Key> opening = new TreeSet<>();
+
+    private record Seen(ClusterImage image, long end) {}
+
+    private record Key(Uuid topicId, int index, int directory) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::topicId).thenComparingInt(Key::index).thenComparingInt(Key::directory);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    private static final class Entry {
+        final KeptLog log;
+        final DataDirectory directory;
+        volatile boolean isFlushing;
+        /// Whether this process had the log open and has flushed all of it.
+        volatile boolean isFlushed;
+        /// Whether the log still had the name of a log in use when this process started.
+        volatile boolean wasLive;
+        volatile long bytes = -1;
+
+        Entry(KeptLog log, DataDirectory directory) {
+            this.log = log;
+            this.directory = directory;
+        }
+    }
+
+    KeptLogs(DataDirectories dirs, ReplicaPlaces places, LogOpener.Failures failures) {
+        this.dirs = dirs;
+        this.places = places;
+        this.failures = failures;
+        for (DataDirectory directory : dirs.found()) {
+            for (KeptLog each : directory.inventory().kept()) add(new Entry(each, directory));
+        }
+    }
+
+    private void add(Entry entry) {
+        entries.put(new Key(entry.log.topicId(), entry.log.partition().partition(), places.indexOf(entry.directory)),
+                entry);
+    }
+
+    private NavigableMap<Key, Entry> of(Uuid topicId, int index) {
+        return entries.subMap(new Key(topicId, index, 0), true, new Key(topicId, index + 1, 0), false);
+    }
+
+    /// An event loop begins to carry out this image.
+    void saw(ClusterImage image, long end) {
+        newest.updateAndGet(before -> end >= before.end ? new Seen(image, end) : before);
+    }
+
+    boolean has(Uuid topicId, int index) {
+        return !of(topicId, index).isEmpty();
+    }
+
+    /// Keeps the log of a partition that has left its shard. On the shard's loop.
+    void keep(Shard shard, Partition partition) {
+        var entry = new Entry(new KeptLog(partition.topicId(), partition.name()), dirs.find(partition.directory()));
+        Disk disk = entry.directory.disk();
+        Flush flush = entry.log.takeOpen(disk, partition.log());
+        entry.isFlushing = true;
+        add(entry);
+        shard.work().run(this, () -> entry.log.flush(disk, flush), shard.loop(), failure -> {
+            entry.isFlushed = failure == null;
+            entry.isFlushing = false;
+            if (failure != null && !LogMoves.isFull(failure)) failures.failed(entry.directory, failure);
+        });
+    }
+
+    /// Keeps a found log if its topic was deleted while this broker was down. Blocks.
+    ///
+    /// @param image in which the log is no replica of this broker
+    /// @return false if the log is a stray
+    synchronized boolean keepFound(DataDirectory directory, TopicPartition name, ClusterImage image) {
+        if (directory.revived().containsKey(name)) return true;
+        if (image.config(KeptTopics.RESOURCE).isEmpty()) return false;
+        Uuid id = Log.topicIdOf(directory.disk(), name);
+        if (id == null || !KeptTopics.has(image, id)) return false;
+        // An event loop with a newer image may have seen the topic come back.
+        if (opening == null || !opening.contains(new Key(id, name.partition(), 0))) take(directory, name, id);
+        return true;
+    }
+
+    /// All found logs have been judged.
+    synchronized void strangersDone() {
+        opening = null;
+    }
+
+    /// Blocks.
+    public synchronized boolean hasJudgedFoundLogs() {
+        return opening == null;
+    }
+
+    /// Keeps the copy of a log that was moving to another directory, if a crash has left only the copy. Blocks.
+    ///
+    /// @return false if the copy is a stray
+    synchronized boolean keepFoundCopy(DataDirectory directory, TopicPartition name, ClusterImage image) {
+        Path copy = directory.futures().get(name);
+        Uuid id = copy == null ? null : KeptLog.topicIdAt(directory.disk(), copy);
+        if (id == null || !KeptTopics.has(image, id) || !isLost(id, name, false)) return false;
+        if (directory.futures().remove(name) == null) return true;
+        var log = new KeptLog(id, name);
+        log.takeFound(directory.disk(), copy, OpeningHints.unclean(0));
+        add(new Entry(log, directory));
+        return true;
+    }
+
+    private void take(DataDirectory directory, TopicPartition name, Uuid id) {
+        var log = new KeptLog(id, name);
+        Runnable rename = () -> log.takeFound(directory.disk(), LogName.live(name), directory.hints(name, 0));
+        if (!directory.renameFound(name, rename)) return;
+        places.left(directory);
+        var entry = new Entry(log, directory);
+        entry.wasLive = true;
+        add(entry);
+        LOG.info("The topic of {} in {} was deleted while this broker was down; the log is kept", name, directory);
+    }
+
+    /// Prepares the opening of a log: a kept topic's log makes way for it, and its own kept log comes back. Blocks.
+    ///
+    /// @return false if it has to be tried again in a moment
+    synchronized boolean prepare(LogOpener.Wanted wanted, long nowMs) {
+        TopicPartition name = wanted.name();
+        for (DataDirectory each : dirs.found()) {
+            if (dirs.isOffline(each.disk().dir())) continue;
+            try {
+                if (each.unopened().contains(name) && !makeWay(each, wanted)) return false;
+                if (!bringBack(each, wanted, nowMs)) return false;
+            } catch (DiskFault fault) {
+                if (fault.kind() != DiskFault.Kind.FULL) failures.failed(each, fault);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean makeWay(DataDirectory directory, LogOpener.Wanted wanted) {
+        TopicPartition name = wanted.name();
+        if (opening != null) opening.add(new Key(wanted.topicId(), name.partition(), 0));
+        ClusterImage image = newest.get().image;
+        boolean isRevived = directory.revived().containsKey(name);
+        if (!isRevived && image.config(KeptTopics.RESOURCE).isEmpty()) return true;
+        Uuid id = Log.topicIdOf(directory.disk(), name);
+        if (id == null || id.equals(wanted.topicId())) return true;
+        if (!isRevived && KeptTopics.isLiveOrKept(image, id)) take(directory, name, id);
+        return !isRevived;
+    }
+
+    private boolean bringBack(DataDirectory directory, LogOpener.Wanted wanted, long nowMs) {
+        TopicPartition name = wanted.name();
+        var key = new Key(wanted.topicId(), name.partition(), places.indexOf(directory));
+        Entry entry = entries.get(key);
+        if (entry == null) return true;
+        if (directory.unopened().contains(name)) {
+            // A found log of the same topic is the newer one, and the next sweep after it is open removes this one.
+            if (directory.holds(name, wanted.topicId())) return true;
+            if (directory.setAside(name)) places.left(directory);
+        }
+        // Another event loop may still have the log of a topic that had this name meanwhile.
+        if (entry.isFlushing || directory.disk().exists(LogName.live(name))) return false;
+        directory.noted().forget(name);
+        directory.revive(name, entry.log.bringBack(directory.disk(), name, nowMs));
+        entries.remove(key);
+        places.arrived(directory);
+        return true;
+    }
+
+    /// Removes the shard's kept logs that will never be opened again. On the shard's loop.
+    ///
+    /// @param image no older than this broker's registration
+    void sweep(int nodeId, Shard shard, Shards shards, ClusterImage image) {
+        entries.forEach((key, entry) -> {
+            if (shards.of(key.topicId, key.index) != shard || KeptTopics.has(image, key.topicId)) return;
+            PartitionImage now = image.partition(key.topicId, key.index);
+            if (now != null && now.replicas().has(nodeId) && shard.held(key.topicId, key.index) == null) return;
+            entries.remove(key);
+            var removal = new Removal(entry.directory.disk(), List.of(entry.log.directory()), 0);
+            shard.work().run(this, removal::run, shard.loop(), failure -> {
+                if (failure != null) LOG.warn("Cannot remove {} from {}", entry.log.directory(), entry.directory);
+            });
+        });
+    }
+
+    /// Whether this process has flushed its replica of a partition since the deletion.
+    public boolean isFlushed(Uuid topicId, int index) {
+        return of(topicId, index).values().stream().anyMatch(each -> each.isFlushed);
+    }
+
+    /// Whether the replica is certainly in none of the log directories. Blocks.
+    ///
+    /// @param wasFlushed whether an earlier process has flushed it under its new name. If it had the old name again,
+    ///     the disk was replaced with an older copy of itself.
+    public synchronized boolean isLost(Uuid topicId, TopicPartition name, boolean wasFlushed) {
+        if (wasFlushed && of(topicId, name.partition()).values().stream().anyMatch(each -> each.wasLive)) return true;
+        if (!dirs.isComplete()) return false;
+        for (DataDirectory each : dirs.found()) {
+            // In this order, because an event loop may be renaming the first to the second.
+            if (each.holds(name, topicId) || each.disk().exists(new KeptLog(topicId, name).directory())) return false;
+        }
+        return true;
+    }
+
+    /// The topics to give up so that every log directory has `freePercent` of its space free. Blocks.
+    ///
+    /// @param kept in the order in which they are given up
+    public List<KeptTopic> inTheWay(List<KeptTopic> kept, int freePercent) {
+        var chosen = new LinkedHashSet<KeptTopic>();
+        for (DataDirectory directory : dirs.found()) {
+            if (dirs.isOffline(directory.disk().dir())) continue;
+            Map<Uuid, Long> sizes = sizes(directory);
+            long missing = directory.disk().totalBytes() / 100 * freePercent - directory.disk().usableBytes();
+            for (KeptTopic each : kept) {
+                if (missing <= 0 || !sizes.containsKey(each.id())) continue;
+                chosen.add(each);
+                missing -= sizes.get(each.id());
+            }
+        }
+        return List.copyOf(chosen);
+    }
+
+    private Map<Uuid, Long> sizes(DataDirectory directory) {
+        var sizes = new HashMap<Uuid, Long>();
+        for (Entry each : entries.values()) {
+            if (each.directory != directory) continue;
+            try {
+                if (each.bytes < 0) each.bytes = each.log.sizeBytes(directory.disk());
+                sizes.merge(each.log.topicId(), each.bytes, Long::sum);
+            } catch (DiskFault fault) {
+                // The log has just come back, or is being removed.
+                if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+            }
+        }
+        return sizes;
+    }
+
+    /// The size of all kept logs, as far as [#inTheWay] has measured them.
+    public long sizeBytes() {
+        return entries.values().stream().mapToLong(each -> Math.max(0, each.bytes)).sum();
+    }
+}

@@ -1,0 +1,57 @@
+package moldau.console.api;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import moldau.client.TopicTrash;
+import moldau.console.http.Call;
+import moldau.console.http.Refusal;
+import moldau.console.http.Routes;
+import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
+
+/// The deleted topics that can be undeleted, and the scheduled backups.
+public final class RecoveryApi {
+    private final Cluster cluster;
+    private final Runnable topicsChanged;
+
+    RecoveryApi(Cluster cluster, Runnable topicsChanged) {
+        this.cluster = cluster;
+        this.topicsChanged = topicsChanged;
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/deleted-topics", Cluster.explained(this::list))
+                .post("/api/deleted-topics/undelete", Cluster.explained(call -> change(call, true)))
+                .post("/api/deleted-topics/purge", Cluster.explained(call -> change(call, false)));
+    }
+
+    /// Adds the state of a node's scheduled backups, for callers who may describe the cluster.
+    public static Routes answerBackups(Routes routes, Cluster cluster, Supplier<Map<String, Object>> backups) {
+        return routes.get("/api/backups", Cluster.explained(call -> SmallAnswer.send(call, Cluster.ifAllowed(() -> {
+            // Brokers refuse this request without the Describe permission on the cluster.
+            cluster.admin().users().describe(List.of());
+            return backups.get();
+        }))));
+    }
+
+    private void list(Call call) throws IOException {
+        SmallAnswer.send(call, Map.of("topics", new TopicTrash(cluster.admin()).list().reversed().stream()
+                .map(each -> Map.of("name", each.name(), "id", each.topicId().toString(),
+                        "partitions", each.partitionCount(), "deletedMs", each.deletedMs(),
+                        "keptUntilMs", each.keptUntilMs()))
+                .toList()));
+    }
+
+    /// Only a deleted topic is named, so that a page that is out of date cannot purge one that is in use again.
+    private void change(Call call, boolean isUndelete) throws IOException {
+        String id = Given.of(call.body()).text("id");
+        var trash = new TopicTrash(cluster.admin());
+        DeletedTopic topic = trash.list().stream().filter(each -> each.topicId().toString().equals(id)).findFirst()
+                .orElseThrow(() -> new Refusal(404, "this deleted topic is no longer kept"));
+        if (isUndelete) trash.undelete(topic.name(), topic.topicId());
+        else trash.purge(topic.name(), topic.topicId());
+        topicsChanged.run();
+        SmallAnswer.send(call, Map.of());
+    }
+}

@@ -1,0 +1,130 @@
+package moldau.log;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.fault.DiskFault;
+import moldau.wire.Uuid;
+
+/// The directory of a log whose topic is deleted but can still be undeleted.
+///
+/// It is named like any directory that is being deleted, so Apache Kafka and earlier releases remove it when they
+/// start. The number in its name is the topic id with all bits flipped, which tells it from those directories. The
+/// checkpoint files know logs only by name, so the log takes its entries along in a file of its own:
+///
+/// ```text
+/// version: 0
+/// recovery_point: 400
+/// start_offset: 20
+/// high_watermark: 450
+/// clean_end: 0
+/// ```
+///
+/// All methods that take a disk block.
+///
+/// @param partition its topic may be cut short, as in [LogName]
+public record KeptLog(Uuid topicId, TopicPartition partition) {
+    private static final String NOTE = "moldau-deleted";
+    private static final String FORMAT =
+            "version: 0\nrecovery_point: %s\nstart_offset: %s\nhigh_watermark: %s\nclean_end: %s\n";
+    private static final Pattern TEXT = Pattern.compile(FORMAT.replace("%s", "(\\d{1,18})"));
+
+    /// @return null if the directory is an ordinary one that is being deleted
+    static KeptLog at(Disk disk, Path directory, TopicPartition partition) {
+        Uuid id = topicIdAt(disk, directory);
+        KeptLog kept = id == null ? null : new KeptLog(id, partition);
+        return kept != null && kept.directory().name().equals(directory.name()) ? kept : null;
+    }
+
+    /// @return null if the directory does not say
+    public static Uuid topicIdAt(Disk disk, Path directory) {
+        return PartitionMetadata.read(SmallFile.text(disk, PartitionMetadata.path(directory)));
+    }
+
+    public Path directory() {
+        return LogName.path(partition, LogName.Kind.DELETE, new Uuid(~topicId.high(), ~topicId.low()));
+    }
+
+    /// Renames and closes an open log, on its event loop. Nothing is synced.
+    ///
+    /// @return what [#flush] needs; may be null
+    public Flush takeOpen(Disk disk, Log log) {
+        long start = log.tier().deletedBefore();
+        boolean isStartImplied = start <= log.segments.first().baseOffset && !log.settings().tiering().isOn();
+        note(disk, log.directory(), new OpeningHints(
+                false, log.recoveryPoint(), isStartImplied ? 0 : start, log.highWatermark(), log.cleanEnd(), 0));
+        Removal.deleteTree(disk, directory());
+        log.rename(directory());
+        return log.close();
+    }
+
+    /// Renames a log that a start found and that nobody has opened.
+    public void takeFound(Disk disk, Path found, OpeningHints hints) {
+        note(disk, found, hints);
+        Removal.deleteTree(disk, directory());
+        disk.rename(found, directory());
+        flush(disk, null);
+    }
+
+    /// Flushes the log and its new name to disk.
+    ///
+    /// @param records from [#takeOpen]
+    public void flush(Disk disk, Flush records) {
+        if (records != null) records.run();
+        sync(disk, NOTE);
+        disk.syncDirectory(directory());
+        disk.syncDirectory(Path.ROOT);
+    }
+
+    /// Gives the directory the name of a log in use again.
+    ///
+    /// @param name with the whole name of the topic
+    /// @return what to open the log with
+    public OpeningHints bringBack(Disk disk, TopicPartition name, long nowMs) {
+        String text = SmallFile.text(disk, directory().child(NOTE));
+        Matcher note = TEXT.matcher(text == null ? "" : text);
+        OpeningHints hints = !note.matches() ? OpeningHints.unclean(nowMs) : new OpeningHints(false,
+                Long.parseLong(note.group(1)), Long.parseLong(note.group(2)), Long.parseLong(note.group(3)),
+                Long.parseLong(note.group(4)), nowMs);
+        // A crash before the next checkpoint must not bring back records that DeleteRecords removed.
+        if (hints.startOffset() > Math.max(0, TierStartFile.read(disk, directory()))) {
+            TierStartFile.write(disk, directory(), hints.startOffset());
+        }
+        // Closing a log does not flush this file, but whoever opens the log takes what it reads for durable.
+        sync(disk, Epochs.FILE);
+        disk.delete(directory().child(NOTE));
+        disk.syncDirectory(directory());
+        disk.rename(directory(), LogName.live(name));
+        disk.syncDirectory(Path.ROOT);
+        return hints;
+    }
+
+    private void sync(Disk disk, String name) {
+        if (!disk.exists(directory().child(name))) return;
+        try (Disk.File file = disk.open(directory().child(name), Disk.Mode.WRITE)) {
+            file.sync();
+        }
+    }
+
+    public long sizeBytes(Disk disk) {
+        long bytes = 0;
+        for (Path each : disk.list(directory())) {
+            try (Disk.File file = disk.open(each, Disk.Mode.READ)) {
+                bytes += file.size();
+            }
+        }
+        return bytes;
+    }
+
+    /// A full disk must not stop a deletion. Without the file, the whole log is checked when it is opened.
+    private static void note(Disk disk, Path directory, OpeningHints hints) {
+        try (Disk.File file = disk.open(directory.child(NOTE), Disk.Mode.CREATE)) {
+            file.write(0, StandardCharsets.UTF_8.encode(FORMAT.formatted(
+                    hints.recoveryPoint(), hints.startOffset(), hints.highWatermark(), hints.cleanEnd())));
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+        }
+    }
+}

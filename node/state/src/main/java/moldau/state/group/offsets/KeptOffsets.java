@@ -1,0 +1,103 @@
+package moldau.state.group.offsets;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import moldau.state.group.common.GroupLimits;
+import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Records;
+import moldau.state.group.common.Topics;
+import moldau.state.group.offsets.Offsets.Partition;
+import moldau.wire.Uuid;
+
+/// Keeps the committed offsets of a deleted topic for as long as the topic can be undeleted.
+///
+/// The offsets must not be found under the topic's name, because a new topic may take that name. So they move to the
+/// name `deleted:<topic id>`, which no topic can have, and back. What has to move follows from the offsets and the
+/// metadata alone, so a coordinator that takes over finishes what the last one began.
+public final class KeptOffsets {
+    private static final String PREFIX = "deleted:";
+
+    private final Offsets offsets;
+    private final Topics topics;
+    private boolean waitsForTransaction;
+
+    public KeptOffsets(Offsets offsets, Topics topics) {
+        this.offsets = offsets;
+        this.topics = topics;
+    }
+
+    /// Whether this is where an offset of a deleted topic is kept. No client sees it, and it does not expire.
+    static boolean isKept(Partition partition) {
+        return partition.topic().startsWith(PREFIX);
+    }
+
+    /// The offset that a topic in use had when it was deleted, until a move has brought it back.
+    ///
+    /// @return null if there is none
+    static CommittedOffset notYetBack(Offsets offsets, String group, Uuid topicId, int index) {
+        return topicId.isZero() ? null : offsets.get(group, new Partition(PREFIX + topicId, index));
+    }
+
+    /// The newest offset of a deleted topic that had this name, which no topic has now.
+    ///
+    /// A consumer that was told of no offset would reset its position, and skip or repeat records after an undelete.
+    ///
+    /// @return null if there is none
+    static CommittedOffset ofDeleted(Offsets offsets, Topics topics, String group, Partition partition) {
+        CommittedOffset newest = null;
+        for (var each : offsets.of(group).tailMap(new Partition(PREFIX, 0)).entrySet()) {
+            if (!isKept(each.getKey())) break;
+            CommittedOffset it = each.getValue();
+            boolean matches = each.getKey().index() == partition.index()
+                    && partition.topic().equals(topics.lastName(it.topicId()));
+            if (matches && (newest == null || it.recordOffset() > newest.recordOffset())) newest = it;
+        }
+        return newest;
+    }
+
+    /// Whether the last call of [#moves] left an offset in place until a transaction has ended.
+    public boolean waitsForTransaction() {
+        return waitsForTransaction;
+    }
+
+    /// The records that put offsets where they belong now, at most `GroupLimits.RECORDS_MAX`.
+    public List<GroupRecord> moves() {
+        var records = new ArrayList<GroupRecord>();
+        waitsForTransaction = false;
+        for (String group : offsets.groups()) {
+            for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group).entrySet()) {
+                // Both records of a move go into one batch.
+                if (records.size() + 2 > GroupLimits.RECORDS_MAX) return records;
+                move(group, each.getKey(), each.getValue(), records);
+            }
+        }
+        return records;
+    }
+
+    private void move(String group, Partition from, CommittedOffset committed, List<GroupRecord> to) {
+        Uuid id = committed.topicId();
+        String name = topics.name(id);
+        if (isKept(from)) {
+            if (name == null && topics.kept(id) != null) return;
+            CommittedOffset there = name == null ? null : offsets.get(group, new Partition(name, from.index()));
+            if (name != null && isPending(group, new Partition(name, from.index()))) return;
+            // The offset of another topic that had the name meanwhile leaves first, if that topic is kept too.
+            if (there != null && there.isOfAnother(id) && topics.kept(there.topicId()) != null) return;
+            if (name != null && (there == null || there.isOfAnother(id))) {
+                to.add(Records.offset(group, name, from.index(), committed.value()));
+            }
+            to.add(Deletions.tombstone(group, from));
+        } else if (name == null && topics.kept(id) != null && !isPending(group, from)) {
+            to.add(Records.offset(group, PREFIX + id, from.index(), committed.value()));
+            to.add(Deletions.tombstone(group, from));
+        }
+    }
+
+    /// A record for the same key would cancel the offset that an open transaction has committed.
+    private boolean isPending(String group, Partition partition) {
+        boolean isPending = offsets.isPending(group, partition);
+        waitsForTransaction |= isPending;
+        return isPending;
+    }
+}

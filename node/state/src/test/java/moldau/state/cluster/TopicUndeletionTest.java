@@ -1,0 +1,187 @@
+package moldau.state.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.wire.Errors;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+import moldau.wire.message.AssignReplicasToDirsRequest.KeptReport;
+import moldau.wire.message.BrokerRegistrationRequest;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.DeleteTopicsRequest;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.UnregisterBrokerRequest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the controller keeps of a deleted topic, and whom it trusts when the topic comes back.
+final class TopicUndeletionTest {
+    private static final long HOUR_MS = 3_600_000;
+
+    private final Stage stage = new Stage();
+    private TopicImage orders;
+    private long lives = 100;
+
+    @BeforeEach
+    void createTopic() {
+        stage.controller.wallClock(() -> stage.nowMs);
+        for (int broker = 1; broker <= 3; broker++) restart(broker, true);
+        keepFor("2");
+        stage.create(Stage.topic("orders", new int[] {1, 2, 3})
+                .withConfigs(List.of(new CreateTopicsRequest.Config("retention.ms", "5"))));
+        orders = stage.image().topic("orders");
+    }
+
+    private void keepFor(String hours) {
+        var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(List.of(
+                new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "", List.of(
+                        new IncrementalAlterConfigsRequest.Config(TopicKeeping.HOURS, (byte) 0, hours)))));
+        assertEquals(Errors.NONE,
+                stage.ask(it -> it.incrementalAlterConfigs(request)).responses().getFirst().errorCode());
+    }
+
+    private void stop(int broker) {
+        stage.heartbeat(stage.beat(broker).withWantFence(true));
+    }
+
+    private void restart(int broker, boolean isMoldau) {
+        if (stage.image().broker(broker) != null) stage.ask(it -> it.unregisterBroker(
+                UnregisterBrokerRequest.DEFAULT.withBrokerId(broker)));
+        BrokerRegistrationRequest request = Stage.registration(broker, ++lives);
+        var features = new ArrayList<>(request.features());
+        var own = new BrokerRegistrationRequest.Feature(BrokerImage.MOLDAU_FEATURE, (short) 0, (short) 1);
+        if (isMoldau) features.add(own);
+        assertEquals(Errors.NONE, stage.register(request.withFeatures(features)).errorCode());
+        stage.heartbeat(stage.beat(broker));
+    }
+
+    private void delete(boolean purge) {
+        var request = DeleteTopicsRequest.DEFAULT.withPurge(purge)
+                .withTopics(List.of(new DeleteTopicsRequest.Topic(null, orders.id())));
+        assertEquals(Errors.NONE, stage.ask(it -> it.deleteTopics(request)).responses().getFirst().errorCode());
+    }
+
+    private CreateTopicsResponse.Topic undelete() {
+        return stage.create(CreateTopicsRequest.Topic.DEFAULT.withName("orders").withUndeleteId(orders.id()));
+    }
+
+    private void report(int broker, KeptReport report) {
+        KeptTopic kept = KeptTopics.get(stage.image(), orders.id());
+        var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(broker)
+                .withBrokerEpoch(stage.image().broker(broker).epoch()).withKeptReports(
+                        List.of(report.withTopicId(kept.id()).withNextLeaderEpoch(kept.nextLeaderEpoch())));
+        assertTrue(stage.ask(it -> it.assignReplicasToDirs(request)).knowsKeptTopics());
+    }
+
+    @Test
+    void aTopicComesBackWithItsIdSettingsAndReplicasInANewEpoch() {
+        delete(false);
+        assertNull(stage.image().topic("orders"));
+
+        assertEquals(Errors.NONE, undelete().errorCode());
+        assertEquals(Errors.NONE, undelete().errorCode(), "a request that is sent again");
+
+        assertEquals(orders.id(), stage.image().topic("orders").id());
+        assertEquals("5", stage.image().config(ConfigResource.topic("orders")).get("retention.ms"));
+        assertEquals(Ids.of(1, 2, 3), stage.partition("orders", 0).isr());
+        assertEquals(1, stage.partition("orders", 0).leaderEpoch());
+        assertTrue(stage.image().config(KeptTopics.RESOURCE).isEmpty());
+    }
+
+    @Test
+    void aBrokerThatRestartedBeforeItHadFlushedIsNotInSync() {
+        delete(false);
+        report(2, KeptReport.DEFAULT.withIsFlushed(true));
+        restart(1, true);
+        report(1, KeptReport.DEFAULT.withIsFlushed(true));
+        restart(2, true);
+        assertEquals(Errors.REPLICA_NOT_AVAILABLE, undelete().errorCode());
+        report(2, KeptReport.DEFAULT.withIsFound(true));
+
+        undelete();
+
+        assertEquals(Ids.of(2, 3), stage.partition("orders", 0).isr());
+    }
+
+    @Test
+    void anUndeleteWaitsForACompleteReplica() {
+        delete(false);
+        restart(1, true);
+        report(2, KeptReport.DEFAULT.withIsLost(true));
+        stop(3);
+        assertTrue(undelete().errorMessage().contains("not running"));
+
+        stage.heartbeat(stage.beat(3));
+        undelete();
+
+        assertEquals(Ids.of(3), stage.partition("orders", 0).isr());
+    }
+
+    @Test
+    void aTakenNameIsRefused() {
+        delete(false);
+        stage.create("orders", 1, 1);
+
+        assertEquals(Errors.TOPIC_ALREADY_EXISTS, undelete().errorCode());
+    }
+
+    @Test
+    void nothingIsLeftAfterTheTime() {
+        delete(false);
+        report(1, KeptReport.DEFAULT.withProducerId(7).withIsCommitted(true));
+        stage.pass(2 * HOUR_MS - 1);
+        assertTrue(KeptTopics.has(stage.image(), orders.id()));
+
+        stage.pass(30_000);
+
+        assertTrue(stage.image().config(KeptTopics.RESOURCE).isEmpty());
+    }
+
+    @Test
+    void aFillingDiskPurges() {
+        delete(false);
+        report(3, KeptReport.DEFAULT.withNeedsSpace(true));
+
+        assertEquals(Errors.UNKNOWN_TOPIC_ID, undelete().errorCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"purge", "off", "Apache Kafka"})
+    void nothingIsKept(String why) {
+        if (why.equals("off")) keepFor("0");
+        if (why.equals("Apache Kafka")) restart(4, false);
+
+        delete(why.equals("purge"));
+
+        assertTrue(stage.image().config(KeptTopics.RESOURCE).isEmpty());
+    }
+
+    @Test
+    void noTopicIsUndeletedBesideApacheKafka() {
+        delete(false);
+        restart(3, false);
+
+        assertTrue(undelete().errorMessage().startsWith("Broker 3 runs Apache Kafka"));
+    }
+
+    @Test
+    void aTransactionHasTheFirstOutcomeAfterTheNextDeletion() {
+        for (boolean isCommitted : List.of(true, false)) {
+            delete(false);
+            report(1, KeptReport.DEFAULT.withProducerId(7).withIsCommitted(isCommitted));
+            report(1, KeptReport.DEFAULT.withProducerId(7).withIsCommitted(!isCommitted));
+            undelete();
+        }
+
+        assertTrue(KeptTopics.outcome(stage.image(), orders.id(), 7, 0).isCommitted());
+        assertFalse(KeptTopics.outcome(stage.image(), orders.id(), 7, 1).isCommitted());
+        assertNull(KeptTopics.outcome(stage.image(), orders.id(), 7, 2));
+    }
+}

@@ -1,0 +1,264 @@
+package moldau.trials.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import moldau.base.settings.Secret;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.trials.backup.Site.Said;
+import moldau.trials.tier.S3Server;
+import moldau.wire.Errors;
+import moldau.wire.ScramMechanism;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsResponse;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What backups do with damage, time, open transactions and each other. Each test has its own topic and location.
+@Tag("long")
+class BackupTest {
+    @TempDir
+    static Path shared;
+    private static Site site;
+
+    @TempDir
+    Path backups;
+
+    @BeforeAll
+    static void start() throws IOException {
+        site = new Site(shared, Map.of("moldau.backup.to", shared.resolve("scheduled").toString(),
+                "moldau.backup.topics", "scheduled", "moldau.backup.interval.ms", "1000", "moldau.backup.keep", "2"));
+    }
+
+    @AfterAll
+    static void stop() {
+        site.close();
+    }
+
+    private void backUp(String topic, Object... options) {
+        site.run(Stream.concat(Stream.of("backup", "create", backups, "--topics", topic), Stream.of(options))
+                .toArray());
+    }
+
+    private Said restore(String topic, Object... options) {
+        return site.say(Stream.concat(
+                Stream.of("restore", backups, "--topics", topic, "--as", topic + "-back"), Stream.of(options))
+                .toArray());
+    }
+
+    @Test
+    void aDamagedOrCutFileIsNamedBeforeAnythingChanges() throws IOException {
+        site.run("topic", "create", "fragile");
+        site.write("fragile", "one", "two");
+        backUp("fragile");
+        for (String kind : List.of(".batches", ".jsonl")) {
+            Path file = Site.files(backups, kind).getFirst();
+            byte[] good = Files.readAllBytes(file);
+            byte[] flipped = good.clone();
+            flipped[good.length / 2] ^= 1;
+            for (byte[] bad : List.of(flipped, Arrays.copyOf(good, good.length - 1), Arrays.copyOf(good, 20),
+                    new byte[0],
+                    Arrays.copyOf(good, good.length + 1))) {
+                Files.write(file, bad);
+                assertRefusedFor(file);
+            }
+            Files.write(file, good);
+        }
+        Path records = Site.files(backups, ".batches").getFirst();
+        Files.delete(records);
+        assertRefusedFor(records);
+
+        backUp("fragile");
+        assertEquals(0, restore("fragile").exit());
+        assertEquals(List.of("0 one", "1 two"), site.values("fragile-back"));
+    }
+
+    private void assertRefusedFor(Path file) {
+        for (Said said : List.of(restore("fragile"), Site.offline("backup", "verify", backups))) {
+            assertTrue(said.exit() == 1 && said.err().contains("M-2150") && said.err().contains(file.toString()),
+                    said::toString);
+        }
+        assertNull(site.admin.topic("fragile-back"));
+    }
+
+    @Test
+    void aNewerFormatIsRefused() throws IOException {
+        backUp("none");
+        Path manifest = Site.files(backups, ".jsonl").getFirst();
+        Files.writeString(manifest, Files.readString(manifest).replace("\"version\":1", "\"version\":2"));
+
+        assertTrue(Site.offline("backup", "verify", backups).err().contains("has format version 2"));
+    }
+
+    @Test
+    void laterBackupsShareFilesUntilRetentionAndPruningDropThem() {
+        site.run("topic", "create", "large");
+        String[] megabytes = Stream.of("a", "b", "c", "d", "e", "f", "g").map(it -> it.repeat(400_000))
+                .toArray(String[]::new);
+        site.write("large", megabytes);
+        backUp("large");
+        Path first = Site.files(backups, ".batches").getFirst();
+        site.write("large", "small");
+        backUp("large", "--keep", 1);
+
+        assertTrue(Files.exists(first));
+        assertTrue(Site.offline("backup", "ls", backups, "-o", "json").out().matches(".*\"newBytes\":\\d\\d}\n"));
+        assertEquals(0, restore("large").exit());
+        assertEquals(site.records("large", "read_committed"), site.records("large-back", "read_committed"));
+
+        site.admin.deleteRecords(Map.of(new TopicPartition("large", 0), 7L));
+        site.write("large", "smaller");
+        backUp("large", "--keep", 1);
+        assertEquals(1, Site.files(backups, ".batches").size());
+        assertFalse(Files.exists(first));
+    }
+
+    @Test
+    void aPointInTimeCutsABatchAndKeepsWhatWasDeletedLater() {
+        var partition = new TopicPartition("timed", 0);
+        site.run("topic", "create", "timed");
+        site.write("timed", "old");
+        site.admin.groups().commit("clock", Map.of(partition, 1L));
+        backUp("timed");
+        long untilMs = System.currentTimeMillis();
+        try (Producer producer = Producer.open(site.client(Map.of("linger.ms", "10000")))) {
+            for (int i = -1; i <= 1; i++) producer.send(Site.event("timed", 0, untilMs + i, "key", "at " + i));
+        }
+        site.admin.groups().commit("clock", Map.of(partition, 4L));
+        site.admin.deleteRecords(Map.of(partition, 1L));
+        backUp("timed");
+
+        assertEquals(0, restore("timed", "--until", untilMs).exit());
+
+        assertEquals(List.of("0 old", "1 at -1", "2 at 0"), site.values("timed-back"));
+        assertEquals(1, site.admin.groups().committed("clock").get(new TopicPartition("timed-back", 0)).offset());
+    }
+
+    @Test
+    void aTransactionThatIsOpenAtTheEndIsAborted() {
+        site.run("topic", "create", "open");
+        long nowMs = System.currentTimeMillis();
+        try (Producer producer = Producer.open(site.client(Map.of("transactional.id", "open")))) {
+            producer.initTransactions();
+            producer.send(Site.event("open", 0, nowMs - 1000, "key", "undecided")).join();
+            producer.commitTransaction();
+        }
+        backUp("open");
+
+        assertTrue(restore("open", "--until", nowMs - 1).err().contains("aborted at the end of open-back-0: 1"));
+
+        site.write("open-back", "new");
+        assertEquals(List.of("2 new"), site.values("open-back"));
+    }
+
+    @Test
+    void aRestoreNeverOverwritesAndGoesOnAfterAnInterruption() {
+        site.run("topic", "create", "twice");
+        site.write("twice", "one", "two");
+        backUp("twice");
+        assertTrue(site.say("restore", backups).err().contains("topic twice exists"));
+        String source = restore("twice").out().split("[ :]")[1];
+        String mark = site.admin.topic("twice").topicId() + " of " + source;
+        site.run("topic", "alter", "twice-back", "-c", "moldau.restore.from=" + mark);
+        try (Producer producer = Producer.open(site.client(Map.of("retries", "0", "enable.idempotence", "false")))) {
+            assertThrows(CompletionException.class,
+                    () -> producer.send(Site.event("twice-back", 0, Event.NOW, "key", "too early")).join());
+        }
+
+        assertEquals(0, restore("twice").exit());
+
+        site.write("twice-back", "three");
+        assertEquals(List.of("0 one", "1 two", "2 three"), site.values("twice-back"));
+    }
+
+    @Test
+    void aRunningBackupKeepsOthersOutAndAKilledOneIsCleanedUp() throws IOException {
+        String other = "20200101T000000.000Z";
+        Path marker = Files.createDirectories(backups.resolve("running")).resolve(other);
+        Files.writeString(Files.createDirectories(backups.resolve("records/" + other)).resolve("0-0-0.batches"),
+                "half");
+        Files.writeString(marker, System.currentTimeMillis() + "\n");
+        assertTrue(site.say("backup", backups).err().contains("backup " + other + " is writing"));
+
+        Files.writeString(marker, "0\n");
+        backUp("none");
+
+        assertEquals(List.of(), Site.files(backups, ".batches"));
+        assertFalse(Files.exists(marker));
+    }
+
+    @Test
+    void anErasedClusterDoesNotReplaceTheBackups() {
+        site.run("topic", "create", "erased");
+        backUp("erased");
+        site.run("topic", "delete", "erased", "--yes");
+
+        assertTrue(site.say("backup", backups, "--keep", 1).err().contains("none of its topics exists any more"));
+    }
+
+    @Test
+    void keysAndRestoredBatchesNeedThePermissionToAlterTheCluster() {
+        site.admin.users().set("viewer", ScramMechanism.SHA_512, 4096, new Secret("secret"));
+        site.run("acl", "grant", "viewer", "describe", "cluster");
+        var keys = DescribeUserScramCredentialsRequest.DEFAULT;
+        var restore = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(WriteTxnMarkersRequest.Restore.DEFAULT));
+        try (Admin viewer = Admin.open(site.as("viewer", "secret"))) {
+            var plain = viewer.links().askAny(keys, DescribeUserScramCredentialsResponse.class);
+
+            assertEquals(0, plain.results().getFirst().credentialInfos().getFirst().storedKey().length);
+            assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED, viewer.links()
+                    .askAny(keys.withIncludeKeys(true), DescribeUserScramCredentialsResponse.class).errorCode());
+            assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                    viewer.links().askAny(restore, WriteTxnMarkersResponse.class).restored().getFirst().errorCode());
+        }
+    }
+
+    @Test
+    void theNodeBacksUpOnItsSchedule() {
+        Path scheduled = shared.resolve("scheduled");
+        site.run("topic", "create", "scheduled");
+        site.write("scheduled", "by itself");
+
+        Site.await("a backup", () -> Site.offline("backup", "verify", scheduled).out().contains("in 1 file"));
+
+        site.run("restore", scheduled, "--topics", "scheduled", "--as", "scheduled-back");
+        assertEquals(List.of("0 by itself"), site.values("scheduled-back"));
+    }
+
+    @Test
+    void aBucketServesAsADirectoryDoes() throws Exception {
+        site.run("topic", "create", "cloud");
+        site.write("cloud", "one", "two");
+        try (var s3 = new S3Server(backups.resolve("s3"))) {
+            Path config = Files.write(backups.resolve("bucket.properties"), s3.settings().entrySet().stream()
+                    .map(it -> it.getKey().replace("rsm.config.", "") + "=" + it.getValue())
+                    .filter(line -> line.startsWith("storage.")).toList());
+            site.run("backup", "s3://tier/prod", "--topics", "cloud", "--store-config", config);
+            site.write("cloud", "three");
+            site.run("backup", "s3://tier/prod/", "--topics", "cloud", "--store-config", config, "--keep", 1);
+            site.run("restore", "s3://tier/prod", "--topics", "cloud", "--as", "cloud-back", "--store-config", config);
+        }
+
+        assertEquals(List.of("0 one", "1 two", "2 three"), site.values("cloud-back"));
+        assertEquals(1, Site.files(backups, ".batches").size());
+    }
+}

@@ -1,0 +1,142 @@
+package moldau.cli.backup;
+
+import java.util.HashMap;
+import java.util.List;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.server.backup.Backup;
+import moldau.server.backup.BackupFailure;
+import moldau.server.backup.BackupStore;
+import moldau.server.backup.Manifest;
+
+/// `moldau backup VERB LOCATION`. Without a verb, it creates a backup.
+public final class BackupCommand {
+    private static final List<String> VERBS = List.of("create", "ls", "verify");
+    private static final int THREADS = 4;
+
+    private BackupCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        String verb = words.isEmpty() ? "" : words.getFirst();
+        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
+        return switch (verb) {
+            case "create" -> create(terminal, rest);
+            case "ls", "list" -> list(terminal, rest);
+            case "verify" -> verify(terminal, rest);
+            default -> {
+                // A misspelt verb must not become a directory.
+                if (verb.contains("/") || verb.startsWith("-")) yield create(terminal, words);
+                throw Failure.unknownVerb("moldau backup", verb, VERBS);
+            }
+        };
+    }
+
+    private static int create(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Location.options(Session.grammar(
+                "moldau backup create DIRECTORY|s3://BUCKET/PREFIX [--topics REGEX] [--keep 7] [--full]"))
+                .value("--topics", "regex", "back up only the topics whose whole name matches, and the schemas")
+                .value("--keep", "count", "afterwards, delete all but this many of the newest backups")
+                .flag("--full", "copy all records again, instead of only the new ones"), words);
+        if (given == null) return Exit.OK;
+        var options = new Backup.Options(Location.topics(given), given.has("--full"),
+                given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS);
+        return Location.use(terminal, given, true, store -> Session.run(terminal, given, null, cluster -> {
+            var settings = new HashMap<>(cluster.settings());
+            settings.replace("client.id", "moldau", Backup.CLIENT_ID);
+            try (Admin admin = Admin.open(settings)) {
+                Manifest done = new Backup(admin, store, options, Location.notes(terminal)).run();
+                Manifest.Summary it = done.summary();
+                if (given.has("--topics") && done.topics().stream().noneMatch(
+                        each -> options.topics().matcher(each.name()).matches())) {
+                    Location.notes(terminal).accept("No topic matches " + options.topics() + ".");
+                }
+                terminal.out().println("wrote backup " + it.id() + " to " + store + ": " + contents(done) + "; "
+                        + ProgressLine.size(it.bytes()) + ", " + ProgressLine.size(it.newBytes()) + " of it new");
+            }
+            return Exit.OK;
+        }));
+    }
+
+    private static String contents(Manifest manifest) {
+        return Location.count(manifest.topics().size(), "topic") + ", "
+                + Location.count(manifest.state().groups().size(), "group") + ", " + Location.access(manifest.state());
+    }
+
+    private static int list(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Location.options(
+                new Grammar("moldau backup ls DIRECTORY|s3://BUCKET/PREFIX [--backup ID] [-o json]").withHelp())
+                .value("--backup", "id", "list the topics of this backup")
+                .choice("-o,--output", "json", "print one line of JSON for each"), words);
+        if (given == null) return Exit.OK;
+        boolean isJson = given.has("--output");
+        return Location.use(terminal, given, false, store -> {
+            if (given.has("--backup")) listTopics(terminal, store.manifest(given.get("--backup", "")), isJson);
+            else listBackups(terminal, store, isJson);
+            return Exit.OK;
+        });
+    }
+
+    private static void listBackups(Terminal terminal, BackupStore store, boolean isJson) {
+        var table = new Table("BACKUP", "AGE", "TOOK", "TOPICS", "SIZE", "NEW", "CLUSTER");
+        for (String id : store.ids()) {
+            Manifest.Summary it;
+            try {
+                it = store.summary(id);
+            } catch (BackupFailure e) {
+                Location.notes(terminal).accept(e.getMessage());
+                continue;
+            }
+            if (isJson) {
+                terminal.out().println(new Json().begin().put("id", id).put("clusterId", it.clusterId())
+                        .put("startedMs", it.startedMs()).put("finishedMs", it.finishedMs())
+                        .put("topics", it.topicCount()).put("bytes", it.bytes()).put("newBytes", it.newBytes()).end());
+            }
+            table.row(id, Durations.text(Math.max(0, System.currentTimeMillis() - it.startedMs())),
+                    Durations.text(it.finishedMs() - it.startedMs()), it.topicCount(), ProgressLine.size(it.bytes()),
+                    ProgressLine.size(it.newBytes()), Printable.escape(it.clusterId()));
+        }
+        if (!isJson) table.print(terminal.out());
+    }
+
+    private static void listTopics(Terminal terminal, Manifest manifest, boolean isJson) {
+        var table = new Table("TOPIC", "PARTITIONS", "OFFSETS", "SIZE");
+        for (Manifest.Topic each : manifest.topics()) {
+            long offsets = each.partitions().stream().mapToLong(it -> it.end() - it.start()).sum();
+            if (isJson) {
+                terminal.out().println(new Json().begin().put("name", each.name())
+                        .put("partitions", each.partitions().size()).put("offsets", offsets)
+                        .put("bytes", each.bytes()).end());
+            }
+            table.row(Printable.escape(each.name()), each.partitions().size(), offsets,
+                    ProgressLine.size(each.bytes()));
+        }
+        if (!isJson) table.print(terminal.out());
+    }
+
+    private static int verify(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Location.options(
+                new Grammar("moldau backup verify DIRECTORY|s3://BUCKET/PREFIX [--backup ID]").withHelp())
+                .value("--backup", "id", "the backup to check (default: the newest)"), words);
+        if (given == null) return Exit.OK;
+        return Location.use(terminal, given, false, store -> {
+            Manifest manifest = store.manifest(given.get("--backup", null));
+            try (var line = new ProgressLine(terminal, manifest.summary().bytes())) {
+                store.verify(manifest.files(), Location.progress(line));
+            }
+            terminal.out().println("backup " + manifest.summary().id() + " is intact: " + contents(manifest) + "; "
+                    + ProgressLine.size(manifest.summary().bytes()) + " in "
+                    + Location.count(manifest.files().size(), "file"));
+            return Exit.OK;
+        });
+    }
+}

@@ -1,0 +1,84 @@
+package moldau.cli.backup;
+
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import moldau.base.Printable;
+import moldau.base.os.OsWorld;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.Terminal;
+import moldau.log.tier.StoreFault;
+import moldau.server.backup.BackupFailure;
+import moldau.server.backup.BackupStore;
+import moldau.server.backup.ClusterState;
+
+/// What the commands share: where the backups are, which topics are meant, and how failures are shown.
+final class Location {
+    private static final String STORE_CONFIG = "--store-config";
+
+    private Location() {}
+
+    static Grammar options(Grammar grammar) {
+        return grammar.value(STORE_CONFIG, "file", "a properties file with the bucket's region, endpoint and keys");
+    }
+
+    /// Opens the directory or bucket that is the command's only word, and works with it.
+    static int use(Terminal terminal, Arguments given, boolean creates, ToIntFunction<BackupStore> work) {
+        String location = given.onlyWord("a directory or s3://bucket/prefix");
+        Map<String, String> settings =
+                given.has(STORE_CONFIG) ? SettingsFile.read(given.get(STORE_CONFIG, "")) : Map.of();
+        try (var world = new OsWorld(OsWorld.Options.standard().withName("backup").withLoops(1));
+                BackupStore store = BackupStore.open(world, location, settings, terminal.environment(), creates)) {
+            return work.applyAsInt(store);
+        } catch (BackupFailure e) {
+            throw switch (e.kind()) {
+                case DAMAGED -> Failure.of(Exit.FAILED, "M-2150 BACKUP_DAMAGED", e.getMessage())
+                        .hint("other backups", "moldau backup ls " + location);
+                case NOT_FOUND -> Failure.of(Exit.NOT_FOUND, "M-2151 NO_BACKUP", e.getMessage());
+                case BUSY, REFUSED -> Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED", e.getMessage());
+            };
+        } catch (StoreFault e) {
+            throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED", "cannot use " + location + ": " + e.getMessage());
+        }
+    }
+
+    static Pattern topics(Arguments given) {
+        try {
+            return Pattern.compile(given.get("--topics", ".*"));
+        } catch (PatternSyntaxException e) {
+            throw given.grammar().misused("--topics needs a regular expression: " + e.getDescription());
+        }
+    }
+
+    static Consumer<String> notes(Terminal terminal) {
+        return note -> terminal.err().println("note: " + Printable.escape(note));
+    }
+
+    /// Adds up bytes from several threads for a progress line.
+    static LongConsumer progress(ProgressLine line) {
+        long[] done = {0};
+        return bytes -> {
+            synchronized (done) {
+                line.at(done[0] += bytes);
+            }
+        };
+    }
+
+    static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /// Names what a backup holds besides topics and groups.
+    static String access(ClusterState state) {
+        return count(state.users().stream().map(ClusterState.User::name).distinct().count(), "user") + ", "
+                + count(state.acls().size(), "ACL") + ", " + count(state.quotas().size(), "quota");
+    }
+}

@@ -1,0 +1,37 @@
+package moldau.cli.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.NodeSettings;
+import moldau.cli.local.NewNode;
+import org.slf4j.LoggerFactory;
+
+/// Turns undelete on for a development node whose data directory this release created.
+///
+/// An upgrade must not begin to keep data that people delete. Other nodes have the setting in their file. A development
+/// node has no file, so an empty marker in its directory remembers the choice.
+final class DevelopmentUndelete {
+    private static final String MARKER = "moldau-undelete";
+
+    private DevelopmentUndelete() {}
+
+    /// The settings that the node gets unless it is told otherwise.
+    static Map<String, String> defaults(NodeSettings node) {
+        Path directory = Path.of(node.metadataLogDir());
+        boolean isOn = Files.exists(directory.resolve(MARKER)) || !Files.exists(directory.resolve("meta.properties"));
+        return isOn ? Map.of(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), NewNode.UNDELETE_HOURS) : Map.of();
+    }
+
+    /// Marks the directory of a node that has started with [#defaults].
+    static void remember(NodeSettings node) {
+        try {
+            Files.write(Path.of(node.metadataLogDir(), MARKER), new byte[0]);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(DevelopmentUndelete.class)
+                    .warn("Deleted topics will not be kept after a restart: {}", e.toString());
+        }
+    }
+}

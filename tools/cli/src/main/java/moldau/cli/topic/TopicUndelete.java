@@ -1,0 +1,103 @@
+package moldau.cli.topic;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Json;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.client.TopicTrash;
+import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
+import moldau.wire.message.MetadataResponse;
+
+/// `moldau topic undelete`, and what `moldau topic delete` has to do with the topics that are kept for it.
+final class TopicUndelete {
+    private TopicUndelete() {}
+
+    static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau topic undelete [NAME] [--id ID] [-o json]")
+                .value("--id", "topic id", "which of several deleted topics of this name (default: the last deleted)")
+                .choice("-o,--output", "json", "without a name, list each deleted topic as one line of JSON"), words);
+        if (given == null) return Exit.OK;
+        if (given.words().isEmpty() && given.has("--id")) throw given.grammar().misused("a topic name is required");
+        String name = given.words().isEmpty() ? null : given.onlyWord("the name of a topic");
+        return Session.run(terminal, given, null, cluster -> {
+            if (name == null) list(terminal, cluster, given.has("--output"));
+            else undelete(terminal, cluster, name, given.get("--id", null));
+            return Exit.OK;
+        });
+    }
+
+    private static void list(Terminal terminal, ClusterClients cluster, boolean isJson) {
+        var table = new Table("TOPIC", "PARTITIONS", "DELETED", "KEPT FOR", "ID");
+        long nowMs = System.currentTimeMillis();
+        for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
+            if (isJson) {
+                terminal.out().println(new Json().begin().put("name", each.name()).put("id", each.topicId().toString())
+                        .put("partitions", each.partitionCount()).put("deletedMs", each.deletedMs())
+                        .put("keptUntilMs", each.keptUntilMs()).end());
+            }
+            table.row(each.name(), each.partitionCount(), span(nowMs - each.deletedMs()) + " ago",
+                    span(each.keptUntilMs() - nowMs), each.topicId());
+        }
+        if (!isJson) table.print(terminal.out());
+    }
+
+    private static String span(long ms) {
+        return Durations.text(Math.max(0, ms));
+    }
+
+    private static void undelete(Terminal terminal, ClusterClients cluster, String name, String id) {
+        List<DeletedTopic> kept = named(cluster, name).stream()
+                .filter(each -> id == null || each.topicId().toString().equals(id)).toList();
+        if (kept.isEmpty()) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2153 NOT_KEPT",
+                    "no deleted topic '" + name + "'" + (id == null ? "" : " with id " + id) + " is kept")
+                    .hint("deleted topics", "moldau topic undelete")
+                    .hint("from a backup", "moldau restore LOCATION --topics " + name);
+        }
+        DeletedTopic chosen = kept.getLast();
+        if (cluster.admin().topic(name) != null) {
+            throw Failure.of(Exit.FAILED, "M-1036 TOPIC_ALREADY_EXISTS",
+                    "another topic has the name '" + name + "' now")
+                    .hint("delete it first", "moldau topic delete " + name)
+                    .hint("then", "moldau topic undelete " + name + " --id " + chosen.topicId());
+        }
+        new TopicTrash(cluster.admin()).undelete(name, chosen.topicId());
+        cluster.awaitMade(name);
+        terminal.out().println("undeleted " + name + ", which was deleted "
+                + span(System.currentTimeMillis() - chosen.deletedMs()) + " ago");
+        if (kept.size() > 1) terminal.err().println("note: older topics of this name are kept too; choose with --id");
+    }
+
+    /// The deleted topics of a name, the oldest deletion first.
+    private static List<DeletedTopic> named(ClusterClients cluster, String name) {
+        return new TopicTrash(cluster.admin()).list().stream().filter(each -> each.name().equals(name)).toList();
+    }
+
+    /// Says whether a topic that has just been deleted is kept. Scripts read standard output, so it goes to the other.
+    static void tellIfKept(Terminal terminal, ClusterClients cluster, MetadataResponse.Topic deleted) {
+        for (DeletedTopic each : named(cluster, deleted.name())) {
+            if (!each.topicId().equals(deleted.topicId())) continue;
+            terminal.err().println("note: its data is kept for " + span(each.keptUntilMs() - each.deletedMs())
+                    + "; `moldau topic undelete " + each.name() + "` brings it back, and --purge deletes it for good");
+        }
+    }
+
+    /// Deletes a topic for good, with every deleted topic of its name.
+    static int purge(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
+        var ids = new ArrayList<>(named(cluster, name).stream().map(DeletedTopic::topicId).toList());
+        if (ids.isEmpty() || cluster.admin().topic(name) != null) ids.add(cluster.topic(name).topicId());
+        String plan = "This will delete " + name + " for good, with all records"
+                + (ids.size() > 1 ? " and all earlier topics of that name." : ".");
+        if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
+        ids.forEach(id -> new TopicTrash(cluster.admin()).purge(name, id));
+        terminal.out().println("deleted " + name + " for good");
+        return Exit.OK;
+    }
+}
