@@ -24,7 +24,10 @@ fi
   printf '\n%s' "node.id=$id" "process.roles=$roles" "listeners=$listeners" "advertised.listeners=$advertised" \
     "moldau.metrics.listeners=http://$address:9404"
   echo
-  ((id >= CONTROLLERS)) || echo controller.quorum.auto.join.enable=true
+  if ((id < CONTROLLERS)); then
+    echo controller.quorum.auto.join.enable=true
+    [ ! -e /etc/moldau/tls/tls.crt ] || echo listener.name.controller.ssl.client.auth=required
+  fi
   [ -z "${REGISTRY_SCHEME:-}" ] || echo "moldau.registry.listeners=$REGISTRY_SCHEME://$address:8081"
 } > "$file"
 

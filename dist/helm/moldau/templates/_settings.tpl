@@ -50,7 +50,6 @@ ssl.keystore.location=/run/moldau/keystore.pem
 ssl.truststore.type=PEM
 ssl.truststore.location=/etc/moldau/tls/ca.crt
 listener.name.internal.ssl.client.auth=required
-listener.name.controller.ssl.client.auth=required
 {{- end }}
 {{- if .Values.users.secretName }}
 sasl.enabled.mechanisms=SCRAM-SHA-512
