@@ -19,8 +19,6 @@ record PeerJars(List<Path> jars) {
     private static final String STREAMS = "kafka-streams-";
     private static final List<String> FETCHED = List.of("org.apache.kafka:kafka_2.13:" + KAFKA_VERSION,
             "org.apache.kafka:kafka-streams:" + KAFKA_VERSION, "org.slf4j:slf4j-simple:1.7.36",
-            "org.apache.kafka:connect-mirror:" + KAFKA_VERSION, "org.apache.kafka:connect-runtime:" + KAFKA_VERSION,
-           
             "com.rabbitmq:amqp-client:5.21.0");
 
     /// @param folder an installation of Apache Kafka, or its `libs`

@@ -101,7 +101,7 @@ final class Race {
 
     private void mirror(boolean isOursStopped) throws InterruptedException {
         if (peers.jar(MirrorRace.JAR).isEmpty()) {
-            leftOut.add(MirrorRace.ID + ": MirrorMaker 2 is not among the jars of Apache Kafka");
+            leftOut.add(MirrorRace.ID + ": MirrorMaker 2 is not among the jars: name an installation with --kafka");
             return;
         }
         try {
