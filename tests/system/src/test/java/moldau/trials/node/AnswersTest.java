@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import moldau.trials.nodes.NodeLoops;
 import moldau.trials.wire.Wire;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -23,10 +24,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -40,8 +41,8 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
-import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -158,19 +159,30 @@ class AnswersTest {
     /// Its client came back by another connection, with the first still open.
     @Test
     void aFetchWhoseSessionWentOnElsewhereIsAnsweredToo() throws IOException {
-        try (var first = new Wire(node.port()); var second = new Wire(node.port())) {
+        try (var first = new Wire(node.port())) {
             int session = ((FetchResponseData) first.ask(ApiKeys.FETCH, (short) 17, session(0, 0, 0)).data())
                     .sessionId();
             first.send(ApiKeys.FETCH, (short) 17, session(session, 1, 600_000));
-            FetchResponseData other;
-            do { // until the first one waits
-                other = (FetchResponseData) second.ask(ApiKeys.FETCH, (short) 17, session(session, 2, 0)).data();
-            } while (other.errorCode() == Errors.INVALID_FETCH_SESSION_EPOCH.code());
+            FetchResponseData other = goOnElsewhere(session);
+            // Only the event loop of the first connection knows the session, and connections go to the loops in turn.
+            for (int i = 0; i < 4 * NodeLoops.COUNT; i++) {
+                if (other.errorCode() == Errors.FETCH_SESSION_ID_NOT_FOUND.code()) other = goOnElsewhere(session);
+            }
 
             assertEquals(0, other.errorCode());
             var late = (FetchResponseData) first.receive(ApiKeys.FETCH, (short) 17).data();
             assertEquals(session, late.sessionId());
             assertEquals(List.of(), late.responses());
+        }
+    }
+
+    private static FetchResponseData goOnElsewhere(int session) throws IOException {
+        try (var second = new Wire(node.port())) {
+            FetchResponseData other;
+            do { // until the first one waits
+                other = (FetchResponseData) second.ask(ApiKeys.FETCH, (short) 17, session(session, 2, 0)).data();
+            } while (other.errorCode() == Errors.INVALID_FETCH_SESSION_EPOCH.code());
+            return other;
         }
     }
 
