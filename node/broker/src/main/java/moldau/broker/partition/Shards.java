@@ -38,11 +38,12 @@ public final class Shards {
 
     /// As [#of(Uuid, int)] where perhaps only the name is known.
     ///
+    /// @param topic null where a request names topics by id
     /// @param home whose image tells the id; also the answer for a topic that does not exist
     public Shard of(Uuid topicId, String topic, int partition, Loop home) {
         if (shards.length == 1) return shards[0];
         if (!topicId.equals(Uuid.ZERO)) return of(topicId, partition);
-        TopicImage image = on(home).image().topic(topic);
+        TopicImage image = topic == null ? null : on(home).image().topic(topic);
         return image == null ? on(home) : of(image.id(), partition);
     }
 }
