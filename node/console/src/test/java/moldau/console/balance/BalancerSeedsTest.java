@@ -123,8 +123,9 @@ class BalancerSeedsTest {
             List<Integer> away = cluster.nodes.values().stream().filter(each -> !each.isUp)
                     .map(each -> each.id).toList();
             boolean staysLost = !away.isEmpty() && cluster.nodes.size() > 4 && random.nextBoolean()
-                    && cluster.parts.values().stream().noneMatch(each -> each.leader < 0
-                            || model.ofOperator.contains(each.name));
+                    && cluster.parts.values().stream().allMatch(each -> !model.ofOperator.contains(each.name)
+                            && each.copies.entrySet().stream().anyMatch(
+                                    copy -> copy.getValue().isInSync && !copy.getKey().equals(away.getFirst())));
             away.stream().skip(staysLost ? 1 : 0).forEach(model::start);
         }
 
