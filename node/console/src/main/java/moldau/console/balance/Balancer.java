@@ -1,6 +1,7 @@
 package moldau.console.balance;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class Balancer {
     private static final int RETRY_DELAYS = 5;
     /// A broker deletes a replica's files only after `file.delete.delay.ms`, which is a minute by default.
     private static final long DELETION_MS = 90_000;
+    private static final long NO_RETURN_MS = 24 * 3_600_000;
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -40,9 +42,13 @@ public final class Balancer {
 
     private record Freed(long atMs, int broker, long bytes) {}
 
+    private record Evened(long atMs, List<Integer> left) {}
+
     private final BrokerAbsences absences = new BrokerAbsences();
     private final Map<TopicPartition, Failed> failed = new TreeMap<>();
     private final List<Freed> freed = new ArrayList<>();
+    /// The brokers that each partition last left in an evening.
+    private final Map<TopicPartition, Evened> evened = new HashMap<>();
     private PartitionHistory history = new PartitionHistory();
     private MoveRunner runner = new MoveRunner(false);
     private List<Ended> ended = List.of();
@@ -129,6 +135,7 @@ public final class Balancer {
         else if (isResumed || arrived.stream().anyMatch(each -> isNewcomer(each, layout))) {
             eveningPlansOwed = EVENING_PLANS;
         }
+        evened.values().removeIf(each -> nowMs - each.atMs > NO_RETURN_MS || !Collections.disjoint(each.left, arrived));
         failed.values().removeIf(each -> nowMs - each.atMs > RETRY_DELAYS * policy.delayMs());
         freed.removeIf(each -> nowMs - each.atMs > DELETION_MS);
     }
@@ -155,6 +162,9 @@ public final class Balancer {
                 case DONE -> {
                     List<Integer> givers = move.inside() == null ? move.removing() : List.of(move.inside().broker());
                     for (int broker : givers) freed.add(new Freed(nowMs, broker, Math.max(0, move.bytes())));
+                    if (move.reason().isEvening() && !givers.isEmpty()) {
+                        evened.put(move.partition(), new Evened(nowMs, givers));
+                    }
                 }
                 case FAILED -> failed.put(move.partition(), new Failed(nowMs, each.why()));
                 case OVERRULED -> yieldToOperator(nowMs);
@@ -226,7 +236,7 @@ public final class Balancer {
             boolean isLasting = unevenSinceMs <= nowMs - policy.imbalanceMs() && isOperatorAway();
             boolean isDue = acts && (eveningPlansOwed > 0 || isLasting);
             if (!isDue && nowMs - eveningPlannedMs < policy.delayMs()) return;
-            BalancePlan plan = planner().even().plan();
+            BalancePlan plan = evenWithoutReturns();
             boolean isWorthIt = plan.isSignificant()
                     || eveningPlansOwed > 0 && !plan.moves().isEmpty() && (acts || !runner.isIdle());
             evening = isWorthIt ? plan : BalancePlan.NONE;
@@ -239,6 +249,14 @@ public final class Balancer {
             evening = BalancePlan.NONE;
             isEvening = true;
             runner.queue(plan.moves());
+        }
+
+        /// Sizes and traffic waver, so a later plan may want a replica back where it was. Such partitions stay put.
+        private BalancePlan evenWithoutReturns() {
+            BalancePlan plan = planner().even().plan();
+            boolean returns = plan.moves().stream().anyMatch(each -> evened.get(each.partition()) instanceof Evened last
+                    && !Collections.disjoint(last.left, each.adding()));
+            return returns ? planner().without(evened.keySet()).even().plan() : plan;
         }
 
         BalanceStatus status(boolean isHolding) {
