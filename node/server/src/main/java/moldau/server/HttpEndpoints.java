@@ -29,9 +29,9 @@ import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a node in this process answers over HTTP: the console, the schema registry, metrics and health; without
-/// the role broker only the last two. A node without all that is a whole node: what keeps it from starting is
-/// told and does no more harm.
+/// What a node in this process answers over HTTP: the console, the schema registry, the REST proxy, metrics and
+/// health; without the role broker only the last two. A node without all that is a whole node: what keeps it from
+/// starting is told and does no more harm.
 final class HttpEndpoints implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 
@@ -55,6 +55,7 @@ final class HttpEndpoints implements AutoCloseable {
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) address(METRICS, others, false);
         checkRegistry(node);
+        if (hasRestProxy(node)) new RestProxyEndpoint(node);
         ConsolePassword.check(node);
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (wanted.isEmpty()) return;
@@ -73,7 +74,11 @@ final class HttpEndpoints implements AutoCloseable {
                         .remedy("require a password", ConsolePassword.KEY + "=PASSWORD");
     }
 
-    private static boolean hasCertificate(NodeSettings node) {
+    private static boolean hasRestProxy(NodeSettings node) {
+        return node.isBroker() && !node.settings().get(BrokerSettings.MOLDAU_REST_LISTENERS).isEmpty();
+    }
+
+    static boolean hasCertificate(NodeSettings node) {
         Listener guarded = node.isBroker() ? new NodeClients(node).guarded() : null;
         return guarded != null && guarded.protocol() == SecurityProtocol.SASL_SSL;
     }
@@ -112,19 +117,19 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Whether only this machine reaches it.
-    private static boolean isHere(URI address) {
+    static boolean isHere(URI address) {
         return isHere(address.getHost());
     }
 
-    private static boolean isHere(String host) {
+    static boolean isHere(String host) {
         return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]") || host.equals("::1");
     }
 
-    private static boolean isEncrypted(URI address) {
+    static boolean isEncrypted(URI address) {
         return address.getScheme().equals("https");
     }
 
-    private static URI address(String key, String wanted, boolean mayBeEncrypted) {
+    static URI address(String key, String wanted, boolean mayBeEncrypted) {
         try {
             URI address = URI.create(wanted.strip());
             boolean isKnown = "http".equals(address.getScheme())
@@ -183,6 +188,7 @@ final class HttpEndpoints implements AutoCloseable {
         if (isBroker && !forSchemas.isEmpty()) {
             listenForSchemas(node, address(REGISTRY, forSchemas, true), callers, registry, parts);
         }
+        if (hasRestProxy(node.settings())) new RestProxyEndpoint(node.settings()).start(node, callers, registry, parts);
         return new HttpEndpoints(pages, parts);
     }
 

@@ -244,6 +244,18 @@ public final class BrokerSettings {
                     .note("Another address for the schema registry only, such as `http://0.0.0.0:8081`. With `http`, "
                             + "anyone who reaches it has the permissions of an unauthenticated client. With `https`, "
                             + "it uses the certificate and the users of the `SASL_SSL` listener."));
+    public static final Setting<String> MOLDAU_REST_LISTENERS =
+            TABLE.add(ofString("moldau.rest.listeners", "").internal()
+                    .note("Address of the REST proxy, such as `http://127.0.0.1:8082`; empty turns it off. With "
+                            + "`https`, it uses the certificate and the users of the `SASL_SSL` listener."));
+    public static final Setting<List<String>> MOLDAU_REST_ORIGINS =
+            TABLE.add(Setting.ofList("moldau.rest.origins").internal()
+                    .note("Origins of the web pages that may use the REST proxy, such as `https://shop.example.com`. "
+                            + "`*` allows every page, for requests without a password."));
+    public static final Setting<String> MOLDAU_REST_DIALECT =
+            TABLE.add(ofString("moldau.rest.dialect", "confluent").oneOf("confluent", "strimzi").internal()
+                    .note("Whose error codes and committed offsets the REST proxy's API v2 follows: `confluent` or "
+                            + "`strimzi`."));
     public static final Setting<Secret> MOLDAU_CONSOLE_REGISTRY_URL =
             TABLE.add(ofPassword("moldau.console.registry.url").internal()
                     .note("URL of another schema registry that the web console uses to decode records."));

@@ -64,7 +64,8 @@ public final class Cluster implements AutoCloseable {
         return user;
     }
 
-    private Map<String, String> connection() {
+    /// The settings by which a client connects as this caller. They may hold a password.
+    public Map<String, String> connection() {
         Map<String, String> known = connection.get();
         if (known == null) throw new Refusal(503, "the node is starting");
         return known;
@@ -102,7 +103,7 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
-    synchronized RegistryClient schemas() {
+    public synchronized RegistryClient schemas() {
         if (schemas == null) schemas = new RegistryClient(registry.get());
         return schemas;
     }

@@ -1,6 +1,7 @@
 package moldau.console.http;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
@@ -147,6 +148,16 @@ public final class Call {
         return request.getLength();
     }
 
+    /// `http` or `https`.
+    public String scheme() {
+        return request.isSecure() ? "https" : "http";
+    }
+
+    /// The body as it arrives. The caller must limit what it keeps.
+    public InputStream input() {
+        return Content.Source.asInputStream(request);
+    }
+
     /// All that was sent, up to a limit.
     public byte[] body() throws IOException {
         if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
@@ -175,7 +186,11 @@ public final class Call {
 
     /// Sends the body while it is written.
     public void json(String type, Body body) throws IOException {
-        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store");
+        json(200, type, body);
+    }
+
+    public void json(int status, String type, Body body) throws IOException {
+        head(status, type).put(HttpHeader.CACHE_CONTROL, "no-store");
         try (OutputStream out = Response.asBufferedOutputStream(request, response);
                 JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             body.write(json);
@@ -197,10 +212,31 @@ public final class Call {
         try {
             content.write(out);
         } catch (RuntimeException e) {
-            request.getConnectionMetaData().getConnection().getEndPoint().close(e);
+            abort(e);
             throw e;
         }
         out.close();
+    }
+
+    /// Begins a response without a length. Each write is sent at once, and blocks while the client does not read.
+    public OutputStream stream(String type) {
+        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store");
+        return Content.Sink.asOutputStream(response);
+    }
+
+    public void noContent() throws IOException {
+        response.setStatus(204);
+        Content.Sink.write(response, true, ByteBuffer.allocate(0));
+    }
+
+    /// Whether the status has been sent.
+    public boolean isAnswered() {
+        return response.isCommitted();
+    }
+
+    /// Breaks the connection, so that the client does not take what it has received for a whole response.
+    public void abort(Throwable why) {
+        request.getConnectionMetaData().getConnection().getEndPoint().close(why);
     }
 
     /// @param type with its character set

@@ -19,6 +19,7 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
@@ -69,12 +70,18 @@ public final class HttpListener implements AutoCloseable {
 
     /// @throws IOException if it cannot listen there
     public static HttpListener start(Place place, Routes routes) throws IOException {
+        return start(place, routes, 0);
+    }
+
+    /// @param connectionsMax beyond which new connections wait to be accepted; 0 for no limit
+    public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
         String token = random();
         routes.get("/api/token", call -> call.text(200, token));
         // A name that leads here by TLS has a certificate that says so.
         Gate gate = new Gate(place.tls == null ? names(place.host) : null, token);
         for (int tried = 0; ; tried++) {
             Server server = server(place, place.port + tried, new Dispatcher(routes, gate));
+            if (connectionsMax > 0) server.addBean(new NetworkConnectionLimit(connectionsMax, server));
             try {
                 server.start();
                 int bound = ((ServerConnector) server.getConnectors()[0]).getLocalPort();

@@ -10,19 +10,19 @@ import java.util.Map;
 import moldau.base.tls.Authority;
 
 /// An authority whose certificates lie in files, as settings name them.
-record Pems(Authority authority, Path dir) {
-    static Pems in(Path dir, String name) {
+public record Pems(Authority authority, Path dir) {
+    public static Pems in(Path dir, String name) {
         return new Pems(new Authority("CN=" + name), dir);
     }
 
     /// What a listener or a client needs to trust this authority.
-    Map<String, String> trust() {
+    public Map<String, String> trust() {
         return Map.of("ssl.truststore.type", "PEM",
                 "ssl.truststore.location", file("ca.pem", authority.pem()));
     }
 
     /// The same with a certificate and a key of its own.
-    Map<String, String> identity(Authority.Wish wish) {
+    public Map<String, String> identity(Authority.Wish wish) {
         var settings = new HashMap<>(trust());
         settings.put("ssl.keystore.type", "PEM");
         settings.put("ssl.keystore.location", file(wish.subject().replaceAll("\\W", "_") + ".pem",
@@ -31,7 +31,7 @@ record Pems(Authority authority, Path dir) {
     }
 
     /// As lines of server.properties.
-    static List<String> lines(Map<String, String> settings) {
+    public static List<String> lines(Map<String, String> settings) {
         return settings.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
     }
 

@@ -35,6 +35,8 @@ enum Extension {
     SCHEMA_REGISTRY("Schema registry", """
             Apache Kafka has no schema registry, so serializers need a Moldau node or another registry. The schemas
             stay in their topic."""),
+    REST_PROXY("REST proxy", """
+            Apache Kafka has no REST proxy, so HTTP clients need a Moldau node or another proxy."""),
     HTTP("Web console, Prometheus metrics, health checks and warnings", """
             Apache Kafka serves none of them. Probes and scrapers need another target, such as a JMX exporter."""),
     BALANCER("Automatic balancing and healing", """
@@ -76,6 +78,8 @@ enum Extension {
             case "moldau.balance" -> "act".equals(value) ? BALANCER : null;
             case "moldau.plugins" -> PLUG_INS.unless(value, "");
             case "moldau.registry.listeners" -> SCHEMA_REGISTRY.unless(value, "");
+            case "moldau.rest.listeners" -> REST_PROXY.unless(value, "");
+            case "moldau.rest.origins", "moldau.rest.dialect" -> null;
             case "moldau.http.listeners", "moldau.metrics.listeners", "moldau.warnings.url", "moldau.warnings.topic" ->
                     HTTP.unless(value, "");
             // These only allow or limit what other settings ask for.

@@ -99,6 +99,21 @@ final class Race {
         if (racesMirror) mirror(!ofBrokers.isEmpty());
     }
 
+    /// Compares the REST proxy with the Kafka protocol, on a node of its own.
+    void runHttp() throws InterruptedException {
+        try {
+            int port = RaceFolder.freePort();
+            RacedNode node = RacedNode.moldauWithProxy(folder, keys, "http://127.0.0.1:" + port);
+            secondsToFirstRecord(node, true);
+            node.awaitPort(port);
+            new HttpRace(size, node, port).run().forEach(this::add);
+            node.stop();
+        } catch (IOException e) {
+            hasFailures = true;
+            leftOut.add(HttpRace.ID + ": " + e.getMessage());
+        }
+    }
+
     private void mirror(boolean isOursStopped) throws InterruptedException {
         if (peers.jar(MirrorRace.JAR).isEmpty()) {
             leftOut.add(MirrorRace.ID + ": MirrorMaker 2 is not among the jars: name an installation with --kafka");

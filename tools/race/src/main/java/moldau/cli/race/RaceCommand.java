@@ -56,8 +56,8 @@ public final class RaceCommand {
     }
 
     private static void checkLines(Arguments given) {
-        List<String> ids = Stream.concat(Stream.of(NODE_LINES, MirrorRace.ID), Heat.ALL.stream().map(Heat::id))
-                .toList();
+        List<String> ids = Stream.concat(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID),
+                Heat.ALL.stream().map(Heat::id)).toList();
         for (String each : given.all("--only")) {
             if (ids.stream().noneMatch(id -> id.startsWith(each))) {
                 throw given.grammar().misused("no benchmark's name begins with '" + each + "': "
@@ -96,6 +96,7 @@ public final class RaceCommand {
                     "%7s  %s: %s; %s beside %s %s", line.ratioText(), line.section(), line.name(),
                     RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()), line.unit())));
             race.run(heats, isWanted(given, NODE_LINES), isWanted(given, MirrorRace.ID));
+            if (isWanted(given, HttpRace.ID)) race.runHttp();
             var report = new RaceReport(method(given, peers, size), race.lines(), race.leftOut());
             race.leftOut().forEach(each -> say(terminal, "Not raced: " + each));
             say(terminal, "The table: " + Files.writeString(out.resolve("performance.md"), report.markdown()));

@@ -63,6 +63,11 @@ final class RacedNode {
         return moldau(folder, keys, "moldau-loops-" + loops, "moldau.loops=" + loops);
     }
 
+    /// A node whose REST proxy listens at this URL.
+    static RacedNode moldauWithProxy(RaceFolder folder, RaceKeys keys, String url) throws IOException {
+        return moldau(folder, keys, "moldau-http", "moldau.rest.listeners=" + url);
+    }
+
     private static RacedNode moldau(RaceFolder folder, RaceKeys keys, String name, String... more) throws IOException {
         return new RacedNode(folder, name, joined(Launcher.command(), "kafka-storage"),
                 joined(Launcher.command(), "server", "start", "-c"), keys, more);
@@ -93,6 +98,10 @@ final class RacedNode {
         command.environment().put("KAFKA_OPTS", LoadProcess.STEADY_COMPILERS);
         process = folder.startLogged(name, command);
         awaitPort(folder, name, process, port);
+    }
+
+    void awaitPort(int other) throws IOException, InterruptedException {
+        awaitPort(folder, name, process, other);
     }
 
     static void awaitPort(RaceFolder folder, String name, Process process, int port)

@@ -1,0 +1,97 @@
+package moldau.server;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import moldau.base.settings.Settings;
+import moldau.broker.Node;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.Listener;
+import moldau.broker.config.NodeSettings;
+import moldau.console.api.Callers;
+import moldau.console.api.Cluster;
+import moldau.console.api.Sessions;
+import moldau.console.http.HttpListener;
+import moldau.console.proxy.BrowserOrigins;
+import moldau.console.proxy.ProxyDialect;
+import moldau.console.proxy.RestProxy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts the REST proxy so that it admits nobody whom the node's Kafka listeners would not admit. This class is loaded
+/// only if `moldau.rest.listeners` is set.
+final class RestProxyEndpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(RestProxyEndpoint.class);
+    private static final String KEY = BrokerSettings.MOLDAU_REST_LISTENERS.key();
+    private static final int PORT = 8082;
+
+    private final NodeSettings settings;
+    private final NodeClients clients;
+    private final URI address;
+    private final boolean acceptsPasswords;
+    private final boolean acceptsAnybody;
+    private final BrowserOrigins origins;
+
+    /// @throws EndpointRefused if the settings are wrong, or would let in more than a Kafka listener does
+    RestProxyEndpoint(NodeSettings settings) {
+        this.settings = settings;
+        this.clients = new NodeClients(settings);
+        String wanted = settings.settings().get(BrokerSettings.MOLDAU_REST_LISTENERS);
+        address = HttpEndpoints.address(KEY, wanted, true);
+        boolean isEncrypted = HttpEndpoints.isEncrypted(address);
+        boolean isHere = HttpEndpoints.isHere(address);
+        if (isEncrypted && !HttpEndpoints.hasCertificate(settings)) {
+            throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, KEY + "=" + wanted + " needs a SASL_SSL"
+                    + " listener: the REST proxy uses that listener's TLS certificate and authenticates its users")
+                    .remedy("this machine only", KEY + "=http://127.0.0.1:" + PORT);
+        }
+        Listener open = clients.open();
+        acceptsPasswords = isEncrypted || isHere && clients.guarded() != null;
+        acceptsAnybody = !isEncrypted && open != null && (isHere || !HttpEndpoints.isHere(open.at().host()));
+        if (!acceptsPasswords && !acceptsAnybody) {
+            throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, KEY + "=" + wanted + " would give"
+                    + " unauthenticated access to hosts that have none on any Kafka listener")
+                    .remedy("with a SASL_SSL listener", KEY + "=https://" + address.getHost() + ":" + port())
+                    .remedy("this machine only", KEY + "=http://127.0.0.1:" + port());
+        }
+        try {
+            origins = new BrowserOrigins(settings.settings().get(BrokerSettings.MOLDAU_REST_ORIGINS),
+                    isHere && acceptsAnybody);
+        } catch (IllegalArgumentException e) {
+            throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS,
+                    BrokerSettings.MOLDAU_REST_ORIGINS.key() + ": " + e.getMessage());
+        }
+    }
+
+    private int port() {
+        return address.getPort() < 0 ? PORT : address.getPort();
+    }
+
+    /// @param parts gets the proxy, to be closed before the other parts
+    void start(Node node, Callers callers, NodeRegistry registry, List<AutoCloseable> parts) {
+        try {
+            RestProxy proxy = listen(node, callers, registry);
+            parts.addFirst(proxy);
+            LOG.info("The REST proxy is at {}", proxy.address());
+        } catch (IOException e) {
+            LOG.error("The REST proxy's listener could not start: {}", e.getMessage());
+        }
+    }
+
+    private RestProxy listen(Node node, Callers callers, NodeRegistry registry) throws IOException {
+        Sessions.Entry users = (user, password, from) -> clients.ofUser(node, user, password, from).stream()
+                .map(registry::serve).toList();
+        Function<String, Cluster> anybody = from -> registry.serve(
+                new Cluster(() -> clients.ofAnybody(node, from), null));
+        Settings all = settings.settings();
+        var place = new HttpListener.Place(address.getHost(), port(), false,
+                HttpEndpoints.isEncrypted(address) ? clients.certificate() : null);
+        var access = new RestProxy.Access(callers, acceptsPasswords ? users : null, acceptsAnybody ? anybody : null);
+        return new RestProxy(place, access, new RestProxy.Setup(origins,
+                ProxyDialect.valueOf(all.get(BrokerSettings.MOLDAU_REST_DIALECT).toUpperCase(Locale.ROOT)),
+                () -> node.ready().isDone() ? node.clusterId() : null,
+                all.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE)));
+    }
+}

@@ -1,0 +1,288 @@
+package moldau.trials.proxy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.server.EndpointRefused;
+import moldau.server.Server;
+import moldau.trials.nodes.FreePort;
+import moldau.trials.proxy.ProxyUser.Exchange;
+import moldau.trials.proxy.ProxyUser.Reply;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The routes of the REST proxy, on a node without authentication.
+@Timeout(180)
+class RestProxyTest {
+    private static final String V2_JSON = "Content-Type: application/vnd.kafka.json.v2+json";
+    private static final String SHOP = "https://shop.example.com";
+
+    @TempDir
+    static Path home;
+
+    private static Server server;
+    private static Admin admin;
+    private static ProxyUser user;
+
+    @BeforeAll
+    static void start() {
+        int port = FreePort.next();
+        server = Server.startDevelopment(settings("data", "http://127.0.0.1:" + port));
+        admin = Admin.open(server.clientSettings());
+        user = new ProxyUser(SocketFactory.getDefault(), port, "127.0.0.1", null);
+    }
+
+    private static Map<String, String> settings(String directory, String address) {
+        return Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", home.resolve(directory).toString(), "moldau.http.listeners", "",
+                "moldau.rest.listeners", address, "moldau.rest.origins", SHOP, "moldau.durability", "replicated",
+                "auto.create.topics.enable", "false", "broker.session.timeout.ms", "60000");
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        server.close();
+    }
+
+    /// @return the topic's path
+    private static String create(String topic, int partitions) {
+        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of("max.message.bytes", "20000")),
+                false);
+        return "/topics/" + topic;
+    }
+
+    @Test
+    void linesAreWrittenInOrderAndReadInPages() throws IOException {
+        String topic = create("pages", 2);
+        assertEquals("[0,1,2]", user.post(topic + "?partition=1&key_field=id",
+                "{'id':'a','n':1.10}\n{'id':7,'n':2}\n{\n'id':'é','n':3}").expect(200).column("offset", "offsets"));
+        Reply first = user.get(topic + "/records?limit=1").expect(200);
+        assertEquals("[{'id':'a','n':1.10}] false", first.column("value", "records") + " " + first.at("end"));
+        Reply rest = user.get(topic + "/records?offset=" + first.at("next"));
+        assertEquals("[7,'é'] 0:0,1:3 true", rest.column("key", "records") + " " + rest.at("next") + " "
+                + rest.at("end"));
+        assertEquals("[2]", user.get(topic + "/records?where=n%20%3E%202").column("offset", "records"));
+        user.get(topic + "/records?offset=1:4").expect(416);
+        user.get(topic + "/records?partition=2").expect(404);
+        user.get(topic + "/records?partition=1&format=json").expect(406);
+    }
+
+    @Test
+    void aMistakeWritesNothingAndARefusedRecordIsNoSuccess() throws IOException {
+        String topic = create("mistakes", 1);
+        assertTrue(user.post(topic, "{}\n{'a':}\n").expect(400).body().contains("line 2"));
+        user.post(topic + "?key_field=id", "{'id':1}\n{}").expect(422);
+        user.post(topic, "{'records':[{'value':1},{'vaule':2}]}", V2_JSON).expect(422);
+        assertEquals("40402", user.post(topic, "{'records':[{'value':1},{'value':2,'partition':1}]}", V2_JSON)
+                .text("error_code"));
+        user.post(topic, "1\n".repeat(50_001)).expect(413);
+        assertEquals("0", user.get(topic + "/partitions/0/offsets").text("end_offset"));
+        assertEquals("40401", user.post("/topics/missing", "1").text("error_code"));
+
+        String large = "'" + "x".repeat(30_000) + "'";
+        assertEquals("[0,null]", user.post(topic, "1\n" + large).expect(413).column("offset", "offsets"));
+        assertEquals("[null,413]", user.post(topic, "{'records':[{'value':1},{'value':" + large + "}]}", V2_JSON)
+                .expect(200).column("error_code", "offsets"));
+    }
+
+    @Test
+    void abortedRecordsAreNotRead() throws IOException {
+        String topic = create("aborted", 1);
+        var settings = new HashMap<>(server.clientSettings());
+        settings.put("transactional.id", "once");
+        try (Producer producer = Producer.open(settings)) {
+            producer.initTransactions();
+            producer.send(Event.of("aborted", null, "1".getBytes())).join();
+            producer.abortTransaction();
+            producer.send(Event.of("aborted", null, new byte[] {0, -1}));
+            producer.commitTransaction();
+        }
+        Reply page = user.await("GET", topic + "/records?timeout=1000", "value");
+        assertEquals("['AP8=']['binary']", page.column("value", "records") + page.column("value_format", "records"));
+    }
+
+    @Test
+    void eventsResumeBehindTheLastOne() throws IOException {
+        String topic = create("events", 1);
+        user.post(topic, "{'n':0}").expect(200);
+        String line = "GET " + topic + "/events?where=n%20!%3D%202 HTTP/1.0";
+        try (Exchange stream = user.begin(line)) {
+            assertEquals("0:1", stream.next("id: "));
+            user.post(topic, "{'n':1}\n{'n':2}\n{\n'n':3}").expect(200);
+            assertTrue(stream.next("data: ").endsWith("'value':{'n':1}}"));
+        }
+        try (Exchange stream = user.begin(line, "Last-Event-ID: 0:2")) {
+            assertEquals("0:2", stream.next("id: "));
+            assertTrue(stream.next("data: ").endsWith("'value':{ 'n':3}}"));
+        }
+    }
+
+    @Test
+    void theRegistryAppliesSchemas() throws IOException {
+        String topic = create("typed", 1);
+        String avro = "Content-Type: application/vnd.kafka.avro.v2+json";
+        String schema = "{'type':'record','name':'Order','fields':[{'name':'total','type':'int'}]}".replace("'", "\\'");
+        assertEquals("42202", user.post(topic, "{'records':[{'value':{'total':1}}]}", avro).text("error_code"));
+        Object id = user.post(topic, "{'key_schema':'\\'string\\'','value_schema':'" + schema
+                + "','records':[{'key':'k','value':{'total':1}}]}", avro).expect(200).at("value_schema_id");
+        user.post(topic, "{'total':2}").expect(200);
+        assertEquals("42203", user.post(topic, "{'total':'many'}").text("error_code"));
+        Reply report = user.post(v3("typed"), "{'value':{'schema_id':" + id + ",'data':{'total':3}}}");
+        assertEquals("'AVRO'6", report.text("value", "type") + report.text("value", "size"));
+        Reply page = user.get(topic + "/records");
+        assertEquals("['k',null,null][{'total':1},{'total':2},{'total':3}]",
+                page.column("key", "records") + page.column("value", "records"));
+        assertTrue(user.get(topic + "/records?format=binary&offset=1").text("records", 0, "value").startsWith("'AAAA"));
+    }
+
+    private static String v3(String topic) throws IOException {
+        return "/v3/clusters/" + user.get("/v3/clusters").at("data", 0, "cluster_id") + "/topics/" + topic + "/records";
+    }
+
+    @Test
+    void aStreamOfVersion3IsAnsweredRecordByRecord() throws IOException {
+        String topic = create("streamed", 1);
+        try (Exchange stream = user.begin("POST " + v3("streamed") + " HTTP/1.1", "Transfer-Encoding: chunked")) {
+            stream.writeChunk("{'value':{'type':'STRING','data':'hi'},'headers':[{'name':'h','value':'eA=='}]}{'val");
+            assertTrue(stream.next("{\"error_code\":").matches("200,.*'offset':0,.*"));
+            stream.writeChunk("ue':{'type':'BINARY','data':'?'}}\n{'value':{'data':[1]}}");
+            assertTrue(stream.next("{\"error_code\":").startsWith("422,"));
+            assertTrue(stream.next("{\"error_code\":").matches("200,.*'offset':1,.*"));
+        }
+        Reply batch = user.post(v3("streamed") + ":batch",
+                "{'entries':[{'id':'a','partition_id':5},{'id':'b','value':{'data':2}}]}").expect(207);
+        assertEquals("['b']['a']", batch.column("id", "successes") + batch.column("id", "failures"));
+        Reply page = user.get(topic + "/records");
+        assertEquals("['hi',[1],2]", page.column("value", "records"));
+        assertEquals("[{'key':'h','value':'eA=='}]", page.text("records", 0, "headers"));
+    }
+
+    private static long committed(String group, String topic) {
+        var found = admin.groups().committed(group).get(new TopicPartition(topic, 0));
+        return found == null ? -1 : found.offset();
+    }
+
+    @Test
+    void eachDialectCommitsItsOwnWay() throws IOException {
+        user.post(create("dialects", 1), "0\n1\n2").expect(200);
+        String offsets = "{'offsets':[{'topic':'dialects','partition':0,'offset':1}]}";
+        for (String setting : List.of("auto.commit.enable", "enable.auto.commit")) {
+            boolean isConfluent = setting.startsWith("auto");
+            String create = "{'name':'a','format':'json','" + setting + "':false}";
+            String instance = "/consumers/" + setting + "/instances/a";
+            assertEquals("http://127.0.0.1:" + user.port() + instance,
+                    user.post("/consumers/" + setting, create).at("base_uri"));
+            assertEquals("40902", user.post("/consumers/" + setting, create).text("error_code"));
+            user.post(instance + "/assignments", "{'partitions':[{'topic':'dialects','partition':0}]}").expect(204);
+            user.post(instance + "/positions", offsets).expect(204);
+            assertEquals("40601", user.get(instance + "/records", "Accept: application/vnd.kafka.binary.v2+json")
+                    .text("error_code"));
+            assertEquals("[1]", user.await("GET", instance + "/records?max_bytes=1", "value").column("value"));
+            assertEquals("[2]", user.await("GET", instance + "/records", "value").column("value"));
+            user.post(instance + "/offsets", offsets).expect(isConfluent ? 200 : 204);
+            user.send("DELETE", instance, "").expect(204);
+            assertEquals(isConfluent ? 2 : 1, committed(setting, "dialects"));
+            assertEquals("40403", user.get(instance + "/records").text("error_code"));
+        }
+    }
+
+    @Test
+    void anAutomaticCommitCoversOnlyWhatWasDelivered() throws IOException {
+        user.post(create("automatic", 1), "0\n1\n2").expect(200);
+        user.post("/consumers/auto", "{'name':'a','auto.offset.reset':'earliest'}").expect(200);
+        String instance = "/consumers/auto/instances/a";
+        user.post(instance + "/subscription", "{'topic_pattern':'automa.*'}").expect(204);
+        assertEquals("['MA==']", user.await("GET", instance + "/records?max_bytes=150", "value").column("value"));
+        assertEquals(-1, committed("auto", "automatic"));
+        user.send("DELETE", instance, "").expect(204);
+        assertEquals(1, committed("auto", "automatic"));
+    }
+
+    @Test
+    void jobsComeAgainUntilTheyAreAcknowledged() throws IOException {
+        user.post(create("jobs", 1), "0\n1\n2").expect(200);
+        admin.alterConfigs(Admin.GROUP, "workers", List.of(
+                new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest"),
+                new Admin.ConfigOp("share.record.lock.duration.ms", Admin.ConfigOp.SET, "60000")));
+        String queue = "/queues/workers/";
+        String take = queue + "take?topic=jobs&limit=3";
+        Reply taken = user.await("POST", take, "receipt").expect(200);
+        assertEquals("[0,1,2]", taken.column("value", "records"));
+        String receipt = "{'receipt':'" + taken.at("receipt") + "'";
+        String first = receipt + ",'records':[{'partition':0,'offset':0}]}";
+        assertEquals("2", user.post(queue + "acknowledge", first).expect(200).text("remaining"));
+        user.post(queue + "acknowledge", first).expect(409);
+        assertEquals("2", user.post(queue + "renew", receipt + "}").expect(200).text("remaining"));
+        user.post(queue + "reject", first.replace("'offset':0", "'offset':2")).expect(200);
+        assertEquals("0", user.post(queue + "release", receipt + "}").expect(200).text("remaining"));
+        user.post(queue + "acknowledge", receipt + "}").expect(404);
+
+        Reply again = user.await("POST", take, "receipt").expect(200);
+        assertEquals("[1][2]", again.column("value", "records") + again.column("delivery_count", "records"));
+        user.post(queue + "acknowledge", again.body()).expect(200);
+    }
+
+    @Test
+    void onlyAllowedPagesMayUseTheProxy() throws IOException {
+        String topic = create("browsed", 1);
+        Reply foreign = user.post(topic, "1", "Origin: https://other.example.com").expect(403);
+        assertFalse(foreign.head().contains("Access-Control"));
+        user.get(topic + "/records", "Host: other.example.com").expect(403);
+        assertTrue(user.send("OPTIONS", topic, "", "Origin: " + SHOP).expect(204).head().contains("Allow-Headers"));
+        Reply allowed = user.post(topic, "2", "Origin: " + SHOP).expect(200);
+        assertTrue(allowed.head().contains("Access-Control-Allow-Origin: " + SHOP));
+        assertEquals("[0]", allowed.column("offset", "offsets"));
+    }
+
+    @Test
+    void aNodeRefusesAProxyThatAdmitsMoreThanItsListeners() {
+        for (String address : List.of("http://0.0.0.0:8082", "https://127.0.0.1:8082", "8082")) {
+            assertThrows(EndpointRefused.class, () -> Server.startDevelopment(settings("refused", address)).close());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void confluentsClientForNodeRunsUnchanged() throws Exception {
+        String modules = System.getenv("MOLDAU_KAFKA_REST_JS");
+        Assumptions.assumeTrue(modules != null, "kafka-rest is not installed");
+        create("js-binary", 1);
+        create("js-avro", 1);
+        // A module is looked up beside the script.
+        Path directory = Files.createDirectory(home.resolve("js"));
+        Path script = Files.copy(Path.of("src/test/js/rest-proxy-client.mjs"), directory.resolve("client.mjs"));
+        Files.createSymbolicLink(directory.resolve("node_modules"), Path.of(modules).toAbsolutePath());
+        Path out = directory.resolve("out");
+        Path err = directory.resolve("err");
+        Process node = new ProcessBuilder("node", script.toString(), "http://127.0.0.1:" + user.port())
+                .redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        try {
+            assertTrue(node.waitFor(150, TimeUnit.SECONDS) && node.exitValue() == 0, Files.readString(err));
+        } finally {
+            node.destroyForcibly();
+        }
+        assertEquals(List.of("brokers 1, listed true, partitions 1", "offsets 0,1", "message dHdv", "binary one,two",
+                "avro Ann,Bob", "missing 40401"), Files.readAllLines(out));
+        assertEquals(2, committed("js-binary", "js-binary"));
+    }
+}

@@ -1,0 +1,2 @@
+/// The REST proxy, as HTTP clients see it.
+package moldau.trials.proxy;
