@@ -273,9 +273,11 @@ final class MirroredPartition {
         long remoteEnd = log.settings().tiering().isOn() ? partition.tier().end() : 0;
         if (remoteEnd < 0) {
             waits("the end of remote storage is not known yet");
-        } else if (offset < Math.max(log.startOffset(), Math.max(remoteEnd, log.cleanEnd()))) {
-            stops("", what + " Some of them were compacted, deleted or uploaded, so the log cannot be truncated."
-                    + COPY_AGAIN);
+        } else if (log.settings().compacts()) {
+            // Any replica may have removed older records because of those that a truncation would remove.
+            stops("", what + " A compacted topic cannot be truncated." + COPY_AGAIN);
+        } else if (offset < Math.max(log.startOffset(), remoteEnd)) {
+            stops("", what + " Some of them were deleted or uploaded, so the log cannot be truncated." + COPY_AGAIN);
         } else if (partition.mirror().accepts(index(), cut)) {
             LOG.warn("Mirror {} truncates {} from offset {} to {}, as an operator has accepted",
                     partition.mirror().name(), partition, log.endOffset(), offset);
