@@ -131,6 +131,14 @@ record JsonSlice(byte[] body, int from, int to) {
         return body[from] == '[';
     }
 
+    /// Whether it is an array whose first item is an object.
+    boolean isArrayOfObjects() {
+        if (!isArray()) return false;
+        int first = from + 1;
+        while (Character.isWhitespace(body[first])) first++;
+        return body[first] == '{';
+    }
+
     String string() {
         if (!isString()) throw unexpected("a string");
         try (JsonParser parser = parser()) {

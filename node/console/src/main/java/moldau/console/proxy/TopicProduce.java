@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import moldau.client.Event;
 import moldau.console.proxy.JsonSlice.Members;
 import moldau.console.proxy.RecordWrite.Result;
@@ -43,18 +44,33 @@ final class TopicProduce {
             write.add(partition, Event.NOW, key, body, List.of());
         } else {
             RegisteredSchema schema = plainSchema(call);
-            JsonSlice.eachLine(BodyText.asUtf8(body), (value, line) -> {
-                try {
-                    write.add(partition, Event.NOW, keyField == null ? key : keyIn(value, keyField),
-                            encoded(call, value, EmbeddedFormat.JSON, schema), List.of());
-                } catch (ProxyError e) {
-                    throw e.at("line " + line);
-                }
-            });
+            eachValue(call, BodyText.asUtf8(body), value -> write.add(partition, Event.NOW,
+                    keyField == null ? key : keyIn(value, keyField), encoded(call, value, EmbeddedFormat.JSON, schema),
+                    List.of()));
             if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the body has no JSON value");
         }
         List<Result> results = write.send();
         reply(call, results, firstFailure(results), null, null);
+    }
+
+    /// Passes on each value that is to become a record, and adds its line to a refusal.
+    private static void eachValue(ProxyCall call, byte[] body, Consumer<JsonSlice> taker) {
+        String arrays = call.http().query("array", "");
+        if (!List.of("", "split", "keep").contains(arrays)) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "array must be split or keep, not " + arrays);
+        }
+        JsonSlice.eachLine(body, (value, line) -> {
+            try {
+                if (arrays.isEmpty() && value.isArrayOfObjects()) {
+                    throw new ProxyError(ProxyError.INVALID, "an array of objects is ambiguous; add array=split to"
+                            + " the query for a record for each object, or array=keep for one record");
+                }
+                if (arrays.equals("split") && value.isArray()) value.eachItem(taker);
+                else taker.accept(value);
+            } catch (ProxyError e) {
+                throw e.at("line " + line);
+            }
+        });
     }
 
     /// @return null if values are stored as they are

@@ -106,6 +106,17 @@ class RestProxyTest {
     }
 
     @Test
+    void anArrayOfObjectsIsWrittenOnlyAsTheCallerSays() throws IOException {
+        String topic = create("arrays", 1);
+        String array = "[ {'n':1},{'n':2}]";
+        user.post(topic, array).expect(422);
+        user.post(topic + "?array=split", array).expect(200);
+        user.post(topic + "?array=keep", array).expect(200);
+        user.post(topic, "[]").expect(200);
+        assertEquals("[{'n':1},{'n':2},[{'n':1},{'n':2}],[]]", user.get(topic + "/records").column("value", "records"));
+    }
+
+    @Test
     void abortedRecordsAreNotRead() throws IOException {
         String topic = create("aborted", 1);
         var settings = new HashMap<>(server.clientSettings());
