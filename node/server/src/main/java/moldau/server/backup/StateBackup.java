@@ -40,7 +40,8 @@ final class StateBackup {
     private static final byte ANY = 1;
     /// These settings belong to the brokers, mirrors and reassignments of the cluster that was backed up.
     private static final Pattern OF_THIS_CLUSTER =
-            Pattern.compile("moldau\\.mirror.*|moldau\\.leader\\.epoch\\.min|.*\\.throttled\\.(replicas|rate)");
+            Pattern.compile("moldau\\.mirror.*|moldau\\.leader\\.epoch\\.min|.*\\.throttled\\.(replicas|rate)"
+                    + "|moldau\\.balance\\.(drained|removed)\\.brokers");
 
     private final Admin admin;
     private final Links links;
