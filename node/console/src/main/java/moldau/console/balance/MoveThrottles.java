@@ -174,7 +174,10 @@ public final class MoveThrottles {
     private String ownRate(ClusterLayout layout) {
         if (!layout.clusterSettings().containsKey(OWN_RATE)) return null;
         String shown = layout.clusterSettings().get(OWN_RATE);
-        return shown == null ? lastRate : shown;
+        if (shown != null || lastRate != null) return shown == null ? lastRate : shown;
+        // Another process has set the hidden value. It is never set beside three rates of an operator.
+        boolean areAlike = RATES.stream().map(layout.clusterSettings()::get).distinct().count() == 1;
+        return areAlike ? layout.clusterSettings().get(LEADER_RATE) : null;
     }
 
     private boolean isOwn(ClusterLayout layout, String key) {
