@@ -159,7 +159,7 @@ final class MoveApi {
         return (switch (given.text("what")) {
             case "balance" -> planner.raiseTo(given.fields().containsKey("replicas") ? given.count("replicas") : 0)
                     .balance();
-            case "drain" -> planner.drain(given.count("broker"));
+            case "drain" -> planner.drainAtAllCosts(given.count("broker"));
             case "partition" -> {
                 var partition = new TopicPartition(given.text("topic"), given.count("partition"));
                 ClusterLayout.Partition now = moves.layout().partition(partition);

@@ -38,7 +38,12 @@ final class DraftBroker {
         this.arriving = new long[disks.length];
         this.leaving = new long[disks.length];
         this.held = new int[disks.length];
-        this.takesReplicas = source.presence() == ClusterLayout.Presence.UP && nextDisk() >= 0;
+        this.takesReplicas = isOpen();
+    }
+
+    /// Whether the broker is running and has a disk for new replicas.
+    boolean isOpen() {
+        return source.presence() == ClusterLayout.Presence.UP && nextDisk() >= 0;
     }
 
     int diskCount() {

@@ -104,6 +104,13 @@ final class PlacementDraft {
         return index < 0 ? null : partitions.get(index);
     }
 
+    /// Lets the drained brokers take replicas again, unless they are being removed.
+    void useDrainedBrokers() {
+        for (int id : policy.drained()) {
+            if (broker(id) instanceof DraftBroker it && !policy.removed().contains(id)) it.takesReplicas = it.isOpen();
+        }
+    }
+
     List<DraftBroker> takers() {
         return brokers.stream().filter(each -> each.takesReplicas).toList();
     }

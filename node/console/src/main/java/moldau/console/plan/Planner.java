@@ -94,6 +94,15 @@ public final class Planner {
         return this;
     }
 
+    /// Like [#drain], but a replica that no other broker can take goes to a broker that was drained earlier. Operators
+    /// drain one broker after the other for maintenance, and expect each of them to be empty afterwards.
+    public Planner drainAtAllCosts(int id) {
+        drain(id);
+        if (draft.obstacles.remove(Obstacle.NO_BROKER) == null) return this;
+        draft.useDrainedBrokers();
+        return drain(id);
+    }
+
     /// Puts one partition on these brokers, which must exist, whatever the goals would say.
     public Planner place(TopicPartition name, List<Integer> brokers) {
         DraftPartition partition = draft.partition(name);
@@ -157,6 +166,7 @@ public final class Planner {
             default -> draft.policy.diskLimit();
         };
         for (int id : move.to()) if (draft.broker(id) == null) return false;
+        if (move.reason() == MoveReason.DRAIN) draft.useDrainedBrokers();
         for (int id : move.adding()) {
             DraftBroker target = draft.broker(id);
             boolean isWelcome = move.reason() == MoveReason.BY_HAND ? !target.source.isAway()

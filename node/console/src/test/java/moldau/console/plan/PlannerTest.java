@@ -103,6 +103,21 @@ class PlannerTest {
     }
 
     @Test
+    void aBrokerThatWasDrainedEarlierTakesOnlyWhatNoOtherCan() {
+        ClusterLayout layout = Layouts.ofBrokers(3).add("t", 1, GB, 2, 3).add("u", 1, GB, 2).layout();
+        BalancePolicy drained = BalancePolicy.of(Map.of(BalancePolicy.DRAINED, "1,2")::get);
+        BalancePlan plan = Planner.forCommand(layout, drained, _ -> 0).drainAtAllCosts(2).plan();
+
+        assertEquals(List.of(List.of(3, 1), List.of(3)), targets(plan));
+        assertEquals(Map.of(), plan.obstacles());
+        assertTrue(plan.moves().stream().allMatch(Planner.forCommand(layout, drained, _ -> 0)::admit));
+
+        BalancePolicy removed = BalancePolicy.of(Map.of(BalancePolicy.DRAINED, "1", BalancePolicy.REMOVED, "1")::get);
+        assertEquals(Map.of(Obstacle.NO_BROKER, List.of(FIRST)),
+                Planner.forCommand(layout, removed, _ -> 0).drainAtAllCosts(2).plan().obstacles());
+    }
+
+    @Test
     void replicasComeBeforeRacksAndTheSpreadIsRepairedWhenTheRackIsBack() {
         Layouts lost = Layouts.ofRacks("a", "b", "c", "a").fenced(3).add("t", 1, GB, 1, 2, 3);
         BalancePlan healing = lost.balancer().restore(Set.of(3), Set.of()).plan();

@@ -35,8 +35,10 @@ final class Decommission {
     private final Moving moving;
     private final CommandedMoves moves;
     private final int broker;
+    private final boolean isRemoval;
 
-    private Decommission(Terminal terminal, Arguments given, ClusterClients cluster, int broker, long throttle) {
+    private Decommission(
+            Terminal terminal, Arguments given, ClusterClients cluster, int broker, long throttle, boolean isRemoval) {
         this.terminal = terminal;
         this.out = terminal.out();
         this.given = given;
@@ -44,6 +46,7 @@ final class Decommission {
         this.moving = new Moving(terminal, cluster, throttle);
         this.moves = moving.moves();
         this.broker = broker;
+        this.isRemoval = isRemoval;
     }
 
     static int drain(Terminal terminal, List<String> words) {
@@ -65,7 +68,7 @@ final class Decommission {
         if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not a broker id");
         long throttle = Moving.throttle(given);
         return Session.run(terminal, given, null, cluster -> work.applyAsInt(
-                new Decommission(terminal, given, cluster, Integer.parseInt(word), throttle)));
+                new Decommission(terminal, given, cluster, Integer.parseInt(word), throttle, verb.equals("remove"))));
     }
 
     private int drain() {
@@ -78,7 +81,7 @@ final class Decommission {
             if (!isRunning()) out.println("  to restore these replicas, add a broker and run this command again");
         }
         refuseIfBlocked(plan, List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.UNASSIGNABLE));
-        refuseFewerRacks(plan);
+        warnOfCompromises(plan);
         if (!given.has("--dry-run")) {
             boolean changes = !plan.moves().isEmpty() || !plan.blockedBy(Obstacle.REASSIGNING).isEmpty();
             if (changes && !Session.isConfirmed(terminal, given, "This will drain broker " + broker)) {
@@ -110,6 +113,7 @@ final class Decommission {
         boolean leavesQuorum = voter.isPresent() && !voter.get().isQuorumStatic();
         if (leavesQuorum) out.println(voter.get().plan());
         else if (voter.isPresent()) {
+            voter.get().expectMajorityWhenStopped();
             terminal.err().println("warning node " + broker + " stays a voter, because controller.quorum.voters lists"
                     + " it; without it, the quorum survives one failure less");
         }
@@ -121,6 +125,9 @@ final class Decommission {
         try {
             refuseUnlessAllCanMove(empty(plan));
             if (leavesQuorum) leaveQuorum();
+            else if (voter.isPresent()) {
+                VoterDeparture.of(cluster, broker).ifPresent(VoterDeparture::expectMajorityWhenStopped);
+            }
         } catch (Failure | Refused e) {
             moves.survey();
             moves.setRemoving(broker, false);
@@ -167,9 +174,13 @@ final class Decommission {
         if (!isRunning()) {
             out.println("broker " + broker + " is not running: its partitions are copied from other replicas");
         }
-        BalancePlan plan = moves.planner().drain(broker).plan();
+        BalancePlan plan = plan();
         moving.show(plan);
         return plan;
+    }
+
+    private BalancePlan plan() {
+        return (isRemoval ? moves.planner().drain(broker) : moves.planner().drainAtAllCosts(broker)).plan();
     }
 
     /// Moves replicas until none is left that can move, and waits for reassignments that others have started.
@@ -184,7 +195,7 @@ final class Decommission {
                     throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", plan.moves().getFirst().partition()
                             + " is still on broker " + broker + " after " + PLANS_MAX + " attempts");
                 }
-                refuseFewerRacks(plan);
+                if (isRemoval) refuseFewerRacks(plan);
                 moving.run(plan);
             } else {
                 if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
@@ -193,7 +204,7 @@ final class Decommission {
                 moves.pause(PAUSE_MS);
             }
             moves.survey();
-            plan = moves.planner().drain(broker).plan();
+            plan = plan();
         }
         return plan;
     }
@@ -234,11 +245,26 @@ final class Decommission {
 
     private void refuseFewerRacks(BalancePlan plan) {
         if (plan.fewerRacks().isEmpty() || given.has(FEWER_RACKS)) return;
-        throw Failure.of(Exit.FAILED, "M-2038 TOO_FEW_RACKS", "without broker " + broker + ", "
-                + plan.fewerRacks().size() + " partitions, such as " + plan.fewerRacks().getFirst()
-                + ", would be in fewer racks")
+        throw Failure.of(Exit.FAILED, "M-2038 TOO_FEW_RACKS", fewerRacks(plan))
                 .hint("first", "add a broker with enough disk space to the rack of broker " + broker)
                 .hint("or accept it", "add " + FEWER_RACKS);
+    }
+
+    /// A drain goes on in these cases, because the broker is likely to be stopped afterwards anyway.
+    private void warnOfCompromises(BalancePlan plan) {
+        if (!plan.fewerRacks().isEmpty() && !given.has(FEWER_RACKS)) {
+            terminal.err().println("warning " + fewerRacks(plan));
+        }
+        for (int drained : moves.policy().drained()) {
+            if (plan.moves().stream().noneMatch(each -> each.adding().contains(drained))) continue;
+            terminal.err().println("warning broker " + drained + " was drained earlier, but gets replicas again,"
+                    + " because no other broker can take them");
+        }
+    }
+
+    private String fewerRacks(BalancePlan plan) {
+        return "without broker " + broker + ", " + plan.fewerRacks().size() + " partitions, such as "
+                + plan.fewerRacks().getFirst() + ", would be in fewer racks";
     }
 
     private Failure unknown() {

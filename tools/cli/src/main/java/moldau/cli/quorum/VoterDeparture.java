@@ -44,6 +44,18 @@ public final class VoterDeparture {
         return voter.replicaDirectoryId().isZero();
     }
 
+    /// A voter of a static quorum cannot leave, so it counts as a failed voter once it has stopped.
+    ///
+    /// @throws Failure if the other voters that respond are no majority
+    public void expectMajorityWhenStopped() {
+        if (roll.withStopped(node).spare() >= 0) return;
+        throw Failure.of(Exit.FAILED, "M-2035 NO_MAJORITY", "controller.quorum.voters lists node " + node
+                + ", and the quorum would have no majority once it has stopped"
+                + (roll.silent().isEmpty() ? "" : ": " + roll.silence()))
+                .hint("list the voters", "moldau quorum status")
+                .hint("to move only its replicas", "moldau broker drain " + node);
+    }
+
     /// Says what will happen.
     ///
     /// @throws Failure if the quorum would lose its majority, or the controller would join again

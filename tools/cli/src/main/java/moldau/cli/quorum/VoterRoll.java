@@ -1,6 +1,7 @@
 package moldau.cli.quorum;
 
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.client.Quorum;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 
@@ -24,6 +25,11 @@ record VoterRoll(int voters, List<Integer> silent) {
     /// As it would be without one of the voters.
     VoterRoll without(int voter) {
         return new VoterRoll(voters - 1, silent.stream().filter(each -> each != voter).toList());
+    }
+
+    /// As it would be if one of the voters stopped, but stayed a voter.
+    VoterRoll withStopped(int voter) {
+        return new VoterRoll(voters, Stream.concat(silent.stream(), Stream.of(voter)).distinct().toList());
     }
 
     /// How many more may fail while a majority is left; below 0 if there is none.

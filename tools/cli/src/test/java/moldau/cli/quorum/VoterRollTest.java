@@ -36,4 +36,13 @@ class VoterRollTest {
         assertEquals(-1, oneDead.without(2).spare());
         assertEquals(-1, roll(9_000).without(1).spare());
     }
+
+    @Test
+    void aStaticVoterThatStopsStillCountsTowardsTheMajority() {
+        assertEquals(0, roll(9_000, 8_500, 8_900).withStopped(2).spare());
+        assertEquals(0, roll(9_000, 8_500, 1_000).withStopped(3).spare());
+        assertEquals(-1, roll(9_000, 8_500, 1_000).withStopped(2).spare());
+        assertEquals(-1, roll(9_000, 8_500).withStopped(2).spare());
+        assertEquals(-1, roll(9_000).withStopped(1).spare());
+    }
 }
