@@ -150,14 +150,13 @@ final class TopicScreens {
     /// By id a topic keeps its name to itself, if it may not be seen.
     static Screened delete(Access access, DeleteTopicsRequest question) {
         var refused = new ArrayList<DeleteTopicsResponse.Topic>(0);
-        var names = Access.sift(question.topicNames(), name -> mayDelete(access, name),
+        Predicate<String> isThere = KeptTopics.liveOrKeptNames(access.image());
+        var names = Access.sift(question.topicNames(), name -> mayDelete(access, name, isThere),
                 name -> DeleteTopicsResponse.Topic.DEFAULT.withName(name).withErrorCode(REFUSED)
                         .withErrorMessage(Errors.message(REFUSED)), refused);
         var topics = Access.sift(question.topics(), topic -> {
             String name = name(access, topic);
-            // A purge by id needs the permission to delete, although no topic has the name now.
-            return name == null || mayDelete(access, name)
-                    && (topic.topicId().isZero() || access.mayTopic(AclOperation.DELETE, name));
+            return name == null || mayDelete(access, name, isThere);
         }, topic -> refusal(access, topic), refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (names.isEmpty() && topics.isEmpty()) {
@@ -167,10 +166,11 @@ final class TopicScreens {
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
     }
 
-    /// Who may see topics may learn that one is not there.
-    private static boolean mayDelete(Access access, String name) {
+    /// Who may see topics may learn that one is not there. A kept topic counts as there: it can be purged by its id,
+    /// and the controller may have undeleted it since this image.
+    private static boolean mayDelete(Access access, String name, Predicate<String> isThere) {
         return access.mayTopic(AclOperation.DESCRIBE, name)
-                && (access.image().topic(name) == null || access.mayTopic(AclOperation.DELETE, name));
+                && (!isThere.test(name) || access.mayTopic(AclOperation.DELETE, name));
     }
 
     private static String name(Access access, DeleteTopicsRequest.Topic topic) {

@@ -6,7 +6,10 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import moldau.wire.Uuid;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
@@ -58,6 +61,12 @@ public final class KeptTopics {
     /// Whether the topic is in use or may come back, so that nothing of it must be removed.
     public static boolean isLiveOrKept(ClusterImage image, Uuid id) {
         return image.topic(id) != null || has(image, id);
+    }
+
+    /// As [#isLiveOrKept], for names.
+    public static Predicate<String> liveOrKeptNames(ClusterImage image) {
+        Set<String> kept = all(image).stream().map(KeptTopic::name).collect(Collectors.toSet());
+        return name -> image.topic(name) != null || kept.contains(name);
     }
 
     /// All kept topics, the oldest deletion first.

@@ -81,6 +81,16 @@ final class TopicUndeletionTest {
     }
 
     @Test
+    void theNameOfATopicCountsUntilItIsPurged() {
+        assertTrue(KeptTopics.liveOrKeptNames(stage.image()).test("orders"));
+        delete(false);
+        assertTrue(KeptTopics.liveOrKeptNames(stage.image()).test("orders"));
+        assertFalse(KeptTopics.liveOrKeptNames(stage.image()).test("other"));
+        delete(true);
+        assertFalse(KeptTopics.liveOrKeptNames(stage.image()).test("orders"));
+    }
+
+    @Test
     void aTopicComesBackWithItsIdSettingsAndReplicasInANewEpoch() {
         delete(false);
         assertNull(stage.image().topic("orders"));
