@@ -120,7 +120,9 @@ public final class Backup {
         if (chosen.isEmpty()) return sources;
         var configs = admin.configs(Admin.TOPIC, chosen.stream().map(MetadataResponse.Topic::name).toList());
         for (MetadataResponse.Topic each : chosen) {
-            var source = new Source(each, sources.size(), configs.get(each.name()));
+            // The request for all topics leaves out those that are refused. The request for one throws the reason.
+            var source = new Source(each, sources.size(),
+                    configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null)));
             if (source.config(Restore.MARK).isEmpty()) sources.add(source);
             else notes.accept("Topic " + each.name() + " is left out, because it is being restored.");
         }

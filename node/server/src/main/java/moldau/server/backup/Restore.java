@@ -59,6 +59,7 @@ public final class Restore {
         if (options.newName() != null && plan.topics().size() != 1) {
             throw BackupFailure.refused("a new name needs exactly one topic, and " + plan.topics().size() + " match");
         }
+        plan.gaps().forEach(each -> notes.accept(each.note()));
         int brokers = checkBrokers();
         for (Topic each : plan.topics()) consider(each, brokers);
     }
