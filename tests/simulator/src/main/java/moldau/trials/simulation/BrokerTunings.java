@@ -78,6 +78,7 @@ final class BrokerTunings {
                 never("log.remote.*", TIERED),
                 never("log.local.retention.*", TIERED),
                 never("moldau.balance*", "only the balancer reads them, and it is no part of a simulated node"),
+                never("moldau.topic.undelete.*", "the shape undeleting sets what it needs of them"),
                 never("cordoned.log.dirs", "a topic that is made anew would have no place"),
                 never("listeners", "fixed while a node runs"),
                 never("listener.security.protocol.map", "fixed while a node runs"),
