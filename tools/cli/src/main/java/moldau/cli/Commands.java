@@ -68,7 +68,7 @@ final class Commands {
             "quota ls set rm explain",
             "cluster up status extensions may-stop kill stop start down",
             "quorum status join leave",
-            "broker ls drain",
+            "broker ls drain remove",
             "balance",
             "backup create ls verify",
             "restore",
