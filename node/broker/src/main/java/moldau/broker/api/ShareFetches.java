@@ -115,8 +115,9 @@ final class ShareFetches {
             ShareSessions.Step step, boolean tellsAll, ShareFetchAnswer answer, Task done) {
         var rows = new ArrayList<ShareReading.Row>();
         for (SharePartitionKey key : step.fetched()) {
-            if (mayRead(request, key)) rows.add(new ShareReading.Row(key, step.added().contains(key)));
-            else answer.refused(key, FORBIDDEN);
+            Objection denial = denial(request, key);
+            if (denial == null) rows.add(new ShareReading.Row(key, step.added().contains(key)));
+            else answer.refused(key, denial);
         }
         var reading = new ShareReading(wish, rows, request.loop(), shards, index -> loops[index], () -> {
             answer.asOf(image(request));
@@ -170,7 +171,8 @@ final class ShareFetches {
         if (!step.released().isEmpty()) request.client().whenClosed(member, null);
         for (ShareAcknowledgements each : acks) {
             var slot = gather.slot();
-            if (!mayRead(request, each.key())) slot.put(FORBIDDEN);
+            Objection denial = denial(request, each.key());
+            if (denial != null) slot.put(denial);
             else if (each.objection() != null) slot.put(each.objection());
             else at(each.key(), partitions -> partitions.acknowledge(
                     each.key(), member.id(), each.said(),
@@ -210,11 +212,13 @@ final class ShareFetches {
                 : null;
     }
 
-    /// An id that nobody knows is no secret.
-    private boolean mayRead(Request request, SharePartitionKey key) {
-        if (request.readable() == null) return true;
+    /// Null if the client may read the partition. A topic that this loop does not know is refused here, because the
+    /// partition's loop may know it already or still, and would serve it without a check.
+    private Objection denial(Request request, SharePartitionKey key) {
+        if (request.readable() == null) return null;
         TopicImage topic = image(request).topic(key.topicId());
-        return topic == null || request.readable().mayRead(image(request), topic.name());
+        if (topic == null) return new Objection(Errors.UNKNOWN_TOPIC_ID, null);
+        return request.readable().mayRead(image(request), topic.name()) ? null : FORBIDDEN;
     }
 
     private int lockMs(Request request, ShareSessions.Member member) {
