@@ -3,7 +3,9 @@ package moldau.cli.broker;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import moldau.cli.options.Arguments;
 import moldau.cli.quorum.VoterDeparture;
 import moldau.cli.session.ClusterClients;
@@ -18,6 +20,7 @@ import moldau.console.plan.BalancePlan;
 import moldau.console.plan.ClusterLayout;
 import moldau.console.plan.ClusterLayout.Presence;
 import moldau.console.plan.Obstacle;
+import moldau.wire.message.DescribeLogDirsResponse;
 
 /// `moldau broker drain` and `moldau broker remove`. Both can be interrupted and run again.
 final class Decommission {
@@ -73,6 +76,7 @@ final class Decommission {
 
     private int drain() {
         if (!moves.layout().brokers().containsKey(broker)) throw unknown();
+        refuseHiddenTopics();
         BalancePlan plan = showPlan();
         int stays = plan.blockedBy(Obstacle.NO_BROKER).size();
         if (stays > 0) {
@@ -103,7 +107,12 @@ final class Decommission {
     private int remove() {
         awaitFencingIfSilent();
         Optional<VoterDeparture> voter = VoterDeparture.of(cluster, broker);
-        if (!moves.layout().brokers().containsKey(broker)) throw unknown();
+        if (!moves.layout().brokers().containsKey(broker)) {
+            if (voter.isEmpty() || voter.get().isQuorumStatic()) throw unknown();
+            throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "node " + broker + " is not a registered broker, but"
+                    + " it is still a voter").hint("to take it out of the quorum", "moldau quorum leave " + broker);
+        }
+        refuseHiddenTopics();
         if (moves.layout().brokers().values().stream().allMatch(each -> each.id() == broker || each.isAway())) {
             throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " is the only running broker");
         }
@@ -143,6 +152,17 @@ final class Decommission {
             out.println("broker " + broker + " is unregistered");
         }
         return Exit.OK;
+    }
+
+    /// A plan leaves out the topics that this user may not describe, and the broker would be called empty while it has
+    /// their only replicas. Its log directories list them all, and asking for such a topic by name is refused.
+    private void refuseHiddenTopics() {
+        if (presence() != Presence.UP) return;
+        Set<String> planned =
+                moves.layout().partitions().stream().map(each -> each.name().topic()).collect(Collectors.toSet());
+        cluster.admin().replicas().logDirs(broker).stream().flatMap(directory -> directory.topics().stream())
+                .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).distinct()
+                .forEach(cluster.admin()::topic);
     }
 
     /// The drain may have taken hours, so the majority is checked again.
