@@ -40,6 +40,7 @@ public record MirrorDefinition(
 
     private static final Set<String> SHOWN = Set.of(SOURCE, TOPICS, COPIES, THROTTLE, FAILBACK, STILL_MS, STATE);
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+    private static final List<String> RESERVED = List.of("__", "_confluent", "_redpanda");
 
     public static String key(String mirror, String field) {
         return PREFIX + mirror + '.' + field;
@@ -48,6 +49,11 @@ public record MirrorDefinition(
     /// Whether `key` belongs to a mirror and holds no secret.
     public static boolean isShown(String key) {
         return key.startsWith(PREFIX) && SHOWN.contains(key.substring(key.indexOf('.', PREFIX.length()) + 1));
+    }
+
+    /// Whether a topic belongs to a cluster and not to its users, so that no mirror copies it.
+    public static boolean isReserved(String topic) {
+        return RESERVED.stream().anyMatch(topic::startsWith);
     }
 
     /// Returns the value of the field [#STATE].

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param name of the mirror
 /// @param sourceId the topic's id at the source; empty if the source has no topic ids
-/// @param sinceMs when the mirror took up the topic, by the wall clock
+/// @param sinceMs when the mirror took up the topic, by the wall clock; 0 in a failback
 /// @param isClosing whether the leaders end what the source left open. Nothing is copied or written meanwhile.
 /// @param accepted the remedies that an operator has accepted, each as `partition:remedy`
 /// @param starts the first offset of each partition at the source when the mirror took up the topic

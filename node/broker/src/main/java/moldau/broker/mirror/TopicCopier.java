@@ -40,8 +40,6 @@ final class TopicCopier {
     /// These are copied when a topic is created, if this cluster has remote storage.
     private static final List<String> TIERED = List.of(
             "remote.storage.enable", "local.retention.ms", "local.retention.bytes", "moldau.remote.compact");
-    /// The topics that belong to a cluster and not to its users.
-    private static final List<String> RESERVED = List.of("__", "_confluent", "_redpanda");
     private static final byte SET_ON_TOPIC = 1;
     private static final int AT_ONCE = 100;
     private static final int STARTS_CHARS_MAX = 30_000;
@@ -65,7 +63,7 @@ final class TopicCopier {
             if (mirror.registry() != null && each.name().equals(ConditionalBatch.TOPIC)) return false;
             boolean isPromoted = !each.id().isEmpty()
                     && each.id().equals(target.settings(each.name()).get(TopicMirror.SOURCE_ID));
-            return !each.isInternal() && RESERVED.stream().noneMatch(each.name()::startsWith)
+            return !each.isInternal() && !MirrorDefinition.isReserved(each.name())
                     && pattern.matches(each.name()) && (!isPromoted || mirror.isFailback());
         }).toList();
     }
@@ -131,9 +129,8 @@ final class TopicCopier {
                 : target.alter(ConfigResource.topic(topic.name()), changes);
     }
 
-    private Map<String, String> marks(MirrorDefinition mirror, SourceCluster.Topic topic) {
-        return new TreeMap<>(Map.of(TopicMirror.NAME, mirror.name(), TopicMirror.SOURCE_ID, topic.id(),
-                TopicMirror.SINCE_MS, Long.toString(clock.wallMs())));
+    private static Map<String, String> marks(String mirror, String sourceId) {
+        return new TreeMap<>(Map.of(TopicMirror.NAME, mirror, TopicMirror.SOURCE_ID, sourceId));
     }
 
     /// Notes where the source's partitions start, so that a later start is known to be a loss.
@@ -148,7 +145,8 @@ final class TopicCopier {
             for (TopicPartition each : partitions) {
                 if (text.length() < STARTS_CHARS_MAX) text.append(starts.getOrDefault(each, 0L)).append(',');
             }
-            settings.putAll(marks(mirror, topic));
+            settings.putAll(marks(mirror.name(), topic.id()));
+            settings.put(TopicMirror.SINCE_MS, Long.toString(clock.wallMs()));
             if (starts.values().stream().anyMatch(each -> each > 0)) settings.put(TopicMirror.STARTS, text.toString());
             var wish = CreateTopicsRequest.Topic.DEFAULT.withName(topic.name()).withNumPartitions(partitions.size())
                     .withReplicationFactor((short) -1).withConfigs(settings.entrySet().stream()
@@ -194,9 +192,19 @@ final class TopicCopier {
             throw new MirrorFailure(exists + ", and has changed too much since the failover. Delete it to copy it"
                     + " again.");
         }
-        Map<String, String> changes = marks(mirror, topic);
+        return target.alter(ConfigResource.topic(topic.name()), failbackChanges(mirror.name(), topic.id(), epoch));
+    }
+
+    /// The topic has been behind since the failover, and the source may have compacted tombstones away meanwhile. So
+    /// it gets no [TopicMirror#SINCE_MS], and its leaders go by the age of their newest record.
+    ///
+    /// @param epoch the first leader epoch of the source's own records
+    /// @return a null value removes the setting
+    static Map<String, String> failbackChanges(String mirror, String sourceId, int epoch) {
+        Map<String, String> changes = marks(mirror, sourceId);
+        changes.put(TopicMirror.SINCE_MS, null);
         changes.put(TopicMirror.EPOCH_MIN, Integer.toString(epoch + 1));
         changes.put(TopicMirror.PROMOTED_AT, null);
-        return target.alter(ConfigResource.topic(topic.name()), changes);
+        return changes;
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import moldau.wire.Errors;
 import moldau.wire.mirror.MirrorDefinition;
-import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.TopicMirror;
 import moldau.wire.record.MetadataRecord;
 
@@ -23,10 +22,20 @@ final class MirrorRules {
             ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         String complaint = "";
         if (resource.type() == ConfigResource.TOPIC) {
-            complaint = ofTopic(image, TopicMirror.of(before::get), TopicMirror.of(after::get));
+            complaint = ofTopic(image, resource.name(), TopicMirror.of(before::get), TopicMirror.of(after::get));
         } else if (resource.equals(ConfigResource.ALL_BROKERS)) {
             complaint = ofMirrors(image, MirrorDefinition.fields(before), MirrorDefinition.fields(after));
         }
+        return problem(complaint);
+    }
+
+    /// Checks the settings that a topic is created with.
+    static Problem checkNewTopic(ClusterImage image, String topic, Map<String, String> settings) {
+        TopicMirror wanted = TopicMirror.of(settings::get);
+        return wanted == null ? Problem.NONE : problem(ofSelection(image, topic, wanted));
+    }
+
+    private static Problem problem(String complaint) {
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_CONFIG, complaint);
     }
 
@@ -39,6 +48,10 @@ final class MirrorRules {
             try {
                 MirrorDefinition wanted = MirrorDefinition.parse(each.getKey(), each.getValue());
                 Pattern.compile(wanted.topics());
+                // A broker would otherwise present its own key to any source.
+                if (wanted.client().keySet().stream().anyMatch(key -> key.endsWith("store.location"))) {
+                    return "A mirror cannot use a keystore or truststore file of the brokers. Give it as PEM text.";
+                }
                 String complaint = was == null ? ofNew(image, wanted)
                         : ofStep(MirrorDefinition.parse(each.getKey(), was), wanted);
                 if (!complaint.isEmpty()) return complaint;
@@ -66,12 +79,12 @@ final class MirrorRules {
                 + wanted.phase() + " (version " + wanted.version() + ").";
     }
 
-    private static String ofTopic(ClusterImage image, TopicMirror was, TopicMirror wanted) {
+    private static String ofTopic(ClusterImage image, String topic, TopicMirror was, TopicMirror wanted) {
         if (was == null && wanted == null) return "";
         if (was == null) {
-            MirrorPhase phase = phase(image, wanted.name());
-            return phase != null && phase.copies() && !wanted.isClosing() ? ""
-                    : "Only a running mirror can take over an existing topic.";
+            MirrorDefinition mirror = mirror(image, wanted.name());
+            return mirror != null && mirror.isFailback() && mirror.phase().copies() && !wanted.isClosing()
+                    ? ofSelection(image, topic, wanted) : "Only a running failback can take over an existing topic.";
         }
         if (wanted == null) return was.isClosing() ? "" : was.refusal();
         if (!was.name().equals(wanted.name()) || !was.sourceId().equals(wanted.sourceId())) {
@@ -79,13 +92,22 @@ final class MirrorRules {
         }
         if (was.isClosing() == wanted.isClosing()) return "";
         if (was.isClosing()) return "The topic is being made writable, which cannot be undone.";
-        MirrorPhase phase = phase(image, was.name());
-        return phase == null || phase.isOver() ? "" : was.refusal();
+        MirrorDefinition mirror = mirror(image, was.name());
+        return mirror == null || mirror.phase().isOver() ? "" : was.refusal();
     }
 
-    private static MirrorPhase phase(ClusterImage image, String mirror) {
-        MirrorDefinition found = MirrorDefinition.all(image.config(ConfigResource.ALL_BROKERS).toMap()).get(mirror);
-        return found == null ? null : found.phase();
+    /// Leaders fetch every topic that names a mirror, with that mirror's credentials. Whoever may create or configure
+    /// a topic here must not get at a topic of the source that the mirror leaves out.
+    private static String ofSelection(ClusterImage image, String topic, TopicMirror wanted) {
+        MirrorDefinition mirror = mirror(image, wanted.name());
+        if (mirror == null) return "There is no mirror " + wanted.name() + ".";
+        return !MirrorDefinition.isReserved(topic) && Pattern.matches(mirror.topics(), topic) ? ""
+                : "Topic " + topic + " is not among the topics of mirror " + mirror.name() + ".";
+    }
+
+    /// @return null if there is none
+    private static MirrorDefinition mirror(ClusterImage image, String name) {
+        return MirrorDefinition.all(image.config(ConfigResource.ALL_BROKERS).toMap()).get(name);
     }
 
     /// Adds the records that raise the leader epochs of a topic whose settings change.

@@ -78,6 +78,7 @@ final class TopicCreation {
         Problem problem = checkName(topic.name());
         Map<String, String> configs = new LinkedHashMap<>();
         if (problem.isNone()) problem = checkConfigs(topic, configs);
+        if (problem.isNone()) problem = MirrorRules.checkNewTopic(scene.image(), topic.name(), configs);
         if (!problem.isNone()) return refused(topic.name(), problem.code(), problem.message());
         Assignments.Assigned assigned = topic.assignments().isEmpty()
                 ? placed(topic) : asked(topic);

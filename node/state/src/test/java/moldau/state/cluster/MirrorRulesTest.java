@@ -1,10 +1,13 @@
 package moldau.state.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.TopicMirror;
 import moldau.wire.record.ConfigRecord;
@@ -25,10 +28,15 @@ class MirrorRulesTest {
     }
 
     private static boolean allowsTopic(String state, Map<String, String> before, Map<String, String> after) {
+        return MirrorRules.check(image(mirror(state, "failback", "true")), ConfigResource.topic("t"), before, after)
+                .isNone();
+    }
+
+    private static ClusterImage image(Map<String, String> settings) {
         var fold = new ClusterFold(ClusterImage.EMPTY);
-        mirror(state).forEach((key, value) -> fold.apply(ConfigRecord.DEFAULT.withResourceType(ConfigResource.BROKER)
+        settings.forEach((key, value) -> fold.apply(ConfigRecord.DEFAULT.withResourceType(ConfigResource.BROKER)
                 .withResourceName("").withName(key).withValue(value)));
-        return MirrorRules.check(fold.image(), ConfigResource.topic("t"), before, after).isNone();
+        return fold.image();
     }
 
     @Test
@@ -51,6 +59,41 @@ class MirrorRulesTest {
         assertFalse(allows(Map.of(), mirror("1 running", "throttle", "-1")));
         assertFalse(allows(Map.of(), mirror("1 running", "copies", "users")));
         assertFalse(allows(Map.of(), mirror("1 running", "topic", "misspelt")));
+    }
+
+    @Test
+    void aMirrorCannotNameTheKeystoresOfBrokers() {
+        assertTrue(allows(Map.of(), mirror("1 running", "client.ssl.keystore.key", "PEM text")));
+        assertFalse(allows(Map.of(), mirror("1 running", "client.ssl.keystore.location", "broker.pem")));
+        assertFalse(allows(Map.of(), mirror("1 running", "client.ssl.truststore.location", "ca.pem")));
+    }
+
+    @Test
+    void aNewTopicJoinsOnlyAMirrorThatSelectsIt() {
+        ClusterImage some = image(mirror("1 running", "topics", "orders.*"));
+        assertTrue(MirrorRules.checkNewTopic(some, "orders-eu", MIRRORED).isNone());
+        assertTrue(MirrorRules.checkNewTopic(some, "salaries", Map.of()).isNone());
+
+        assertFalse(MirrorRules.checkNewTopic(some, "salaries", MIRRORED).isNone());
+        assertFalse(MirrorRules.checkNewTopic(some, "old-orders", MIRRORED).isNone());
+        assertFalse(MirrorRules.checkNewTopic(image(mirror("1 running")), "_confluent-secrets", MIRRORED).isNone());
+    }
+
+    @Test
+    void aTopicCannotBeCreatedForAMirrorThatMayComeLater() {
+        var wish = CreateTopicsRequest.Topic.DEFAULT.withName("salaries")
+                .withConfigs(List.of(new CreateTopicsRequest.Config(TopicMirror.NAME, "m")));
+        assertEquals("There is no mirror m.", new Stage().create(wish).errorMessage());
+    }
+
+    @Test
+    void anExistingTopicJoinsOnlyAFailbackThatSelectsIt() {
+        ClusterImage back = image(mirror("1 running", "topics", "orders", "failback", "true"));
+        assertTrue(MirrorRules.check(back, ConfigResource.topic("orders"), Map.of(), MIRRORED).isNone());
+
+        assertFalse(MirrorRules.check(back, ConfigResource.topic("salaries"), Map.of(), MIRRORED).isNone());
+        assertFalse(MirrorRules.check(image(mirror("1 running")), ConfigResource.topic("orders"), Map.of(), MIRRORED)
+                .isNone(), "the source's records would follow those that were written here");
     }
 
     @Test
