@@ -40,8 +40,11 @@ public final class BrowserOrigins {
         call.with("Vary", "Origin");
         String origin = call.header("Origin");
         if (origin == null) {
-            // Browsers name no origin when they load an image or a script.
-            if (!"no-cors".equals(call.header("Sec-Fetch-Mode"))) return;
+            // Browsers name no origin when they load an image, a script or a frame. Such a GET has an effect too: it
+            // moves a consumer instance past records that its owner then never gets.
+            String site = call.header("Sec-Fetch-Site");
+            boolean isFromOtherPage = "cross-site".equals(site) || "same-site".equals(site);
+            if (!isFromOtherPage && !"no-cors".equals(call.header("Sec-Fetch-Mode"))) return;
             throw new ProxyError(ProxyError.FORBIDDEN, "a web page must use a CORS request");
         }
         if (allowed.contains(origin)) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.client.Event;
 import moldau.registry.format.FieldType;
@@ -51,6 +52,8 @@ public final class CsvFile {
     private final boolean hasSchema;
     private final int keyIndex;
     private final int timeIndex;
+    /// The column that holds a record's whole value; -1 if there is none.
+    private final int valueIndex;
 
     private CsvFile(Path file, CsvEncoding encoding, CsvLayout layout, CsvOptions options,
             Map<String, FieldType> schema) {
@@ -62,15 +65,23 @@ public final class CsvFile {
         this.hasSchema = !schema.isEmpty();
         this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
         this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
+        // Other programs, such as InfluxDB, call one of their columns `_value` too. It is then a field like the others.
+        boolean hasFields = IntStream.range(0, names.size())
+                .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
+        this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
         List<Integer> texts = options.textColumns().stream().map(each -> index(each, null)).toList();
         for (String each : names) {
             String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
             if (columns.stream().anyMatch(column -> column.name.equals(field))) {
                 throw CsvProblems.of("two columns stand for the field " + CsvProblems.quoted(field));
             }
-            boolean isText = texts.contains(columns.size()) || NOT_FIELDS.contains(each);
+            boolean isText = texts.contains(columns.size()) || !isField(each);
             columns.add(new CsvColumn(field, isText ? TEXT : schema.getOrDefault(field, UNDECLARED)));
         }
+    }
+
+    private boolean isField(String name) {
+        return name.equals(CsvColumns.VALUE) ? valueIndex < 0 : !NOT_FIELDS.contains(name);
     }
 
     /// @param schema the fields that the values must have; empty without a schema
@@ -185,17 +196,18 @@ public final class CsvFile {
     }
 
     private String value(CsvRow row) {
-        int whole = names.indexOf(CsvColumns.VALUE);
-        if (whole >= 0 && !text(row, whole).isEmpty()) return text(row, whole);
+        if (valueIndex >= 0 && !text(row, valueIndex).isEmpty()) return text(row, valueIndex);
         var fields = new LinkedHashMap<String, Object>();
         for (int i = 0; i < columns.size(); i++) {
-            if (NOT_FIELDS.contains(names.get(i))) continue;
+            if (!isField(names.get(i))) continue;
             Object value = isMarkedAsText(row, i)
                     ? structureOrText(text(row, i)) : columns.get(i).value(row.line(), text(row, i));
             // A field that is left out gets the schema's default.
             if (value != null || !hasSchema && !isExport) fields.put(columns.get(i).name, value);
         }
-        return isExport && fields.isEmpty() ? null : PlainJson.write(fields);
+        if (!isExport || !fields.isEmpty()) return PlainJson.write(fields);
+        // Quotes tell an empty value from a tombstone, which would delete its key from a compacted topic.
+        return valueIndex >= 0 && isMarkedAsText(row, valueIndex) ? "" : null;
     }
 
     private static Object structureOrText(String cell) {

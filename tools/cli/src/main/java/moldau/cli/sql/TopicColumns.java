@@ -7,7 +7,7 @@ import java.util.Map;
 import moldau.registry.record.CsvColumns;
 
 /// The fields that the values of a topic are known to have. A sample gives the first idea of them. Readers widen it
-/// whenever a record does not fit, and the query is then run again, so no value is ever rounded or dropped.
+/// whenever a record does not fit, and the query is then run again, so no value is ever dropped.
 final class TopicColumns {
     /// Values whose names are data, such as maps by user id, have fields without end.
     static final int FIELDS_MAX = 1_000;

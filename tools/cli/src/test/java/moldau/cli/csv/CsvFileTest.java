@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.options.Grammar;
@@ -121,6 +122,19 @@ class CsvFileTest {
     void aColumnThatOneCellTurnsIntoTextIsReported() throws IOException {
         assertEquals(List.of("{\"n\":\"1\"}", "{\"n\":\"2\"}", "{\"n\":\"three\"}"), read("n\n1\n2\nthree\n"));
         assertEquals(List.of("column 'n' is read as text, because line 4 has 'three'"), notices);
+    }
+
+    @Test
+    void anotherProgramsColumnCalledValueDoesNotReplaceTheOtherColumns() throws IOException {
+        assertEquals(List.of("{\"_field\":\"load\",\"_value\":1.5,\"host\":\"a\"}"),
+                read("_field,_value,host\nload,1.5,a\n"));
+        assertEquals(List.of("plain"), read("_key,_value\nk,plain\n"));
+        assertEquals(List.of("plain"), read("id,_value\nk,plain\n", "--key-column", "id"));
+    }
+
+    @Test
+    void anExportedEmptyValueDoesNotBecomeATombstone() throws IOException {
+        assertEquals(Arrays.asList("", null, "{\"n\":1}"), read("_offset,_key,n,_value\n0,a,,\"\"\n1,b,,\n2,c,1,\n"));
     }
 
     @Test
