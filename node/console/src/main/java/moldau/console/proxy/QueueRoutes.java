@@ -66,7 +66,7 @@ final class QueueRoutes implements AutoCloseable {
         byte[] response;
         try {
             var records = new ArrayList<byte[]>();
-            for (Job each : member.take(timeout)) records.add(json.of(each.record(), each.deliveries()));
+            for (Job each : member.take(timeout)) records.add(json.ofJob(each.record(), each.deliveries()));
             response = RecordJson.array("{\"records\":", records, records.isEmpty() ? "}"
                     : ",\"receipt\":\"" + receipt + "\",\"lock_ms\":" + member.lockMs() + "}");
         } catch (RuntimeException e) {

@@ -8,6 +8,7 @@ import java.util.List;
 import moldau.client.Received;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
+import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -40,6 +41,20 @@ final class RecordJson {
     /// @param deliveries how often a queue has delivered the record; 0 if it does not come from a queue
     /// @throws ProxyError if the record does not have the format that was asked for
     byte[] of(Received record, int deliveries) {
+        return write(record, deliveries, format, null);
+    }
+
+    /// As [#of], but a record that cannot be written so comes in Base64, with the reason. A refusal would count as a
+    /// delivery of every job that was taken with it, and after a few the queue would give them up unseen.
+    byte[] ofJob(Received record, int deliveries) {
+        try {
+            return of(record, deliveries);
+        } catch (ProxyError | RegistryError e) {
+            return write(record, deliveries, EmbeddedFormat.BINARY, e.getMessage());
+        }
+    }
+
+    private byte[] write(Received record, int deliveries, EmbeddedFormat wanted, String error) {
         var out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             json.writeStartObject().writeStringProperty("topic", record.topic())
@@ -47,8 +62,9 @@ final class RecordJson {
                     .writeNumberProperty("offset", record.offset())
                     .writeNumberProperty("timestamp", record.timestampMs());
             if (deliveries > 0) json.writeNumberProperty("delivery_count", deliveries);
-            part(json, record, true);
-            part(json, record, false);
+            if (error != null) json.writeStringProperty("error", error);
+            part(json, record, true, wanted);
+            part(json, record, false, wanted);
             if (!record.headers().isEmpty()) headers(json, record.headers());
             json.writeEndObject();
         }
@@ -67,7 +83,7 @@ final class RecordJson {
         return out.toByteArray();
     }
 
-    private void part(JsonGenerator json, Received record, boolean isKey) {
+    private void part(JsonGenerator json, Received record, boolean isKey, EmbeddedFormat wanted) {
         String name = isKey ? "key" : "value";
         byte[] bytes = isKey ? record.key() : record.value();
         json.writeName(name);
@@ -75,19 +91,19 @@ final class RecordJson {
             json.writeNull();
             return;
         }
-        boolean decodes = format == null || format.schemaType != null;
+        boolean decodes = wanted == null || wanted.schemaType != null;
         Decoded decoded = !decodes ? null : answered(isKey ? decoder.key(record) : decoder.value(record));
         if (decoded instanceof Decoded.Text text) {
             if (text.format().equals("AVRO") && decoder.lastSchema().isString()) json.writeString(text.text());
             else json.writeRawValue(text.text());
             return;
         }
-        EmbeddedFormat used = format != null ? format : bestFormat(bytes);
+        EmbeddedFormat used = wanted != null ? wanted : bestFormat(bytes);
         if (used == EmbeddedFormat.BINARY) {
             json.writeString(Base64.getEncoder().encodeToString(bytes));
-        } else if (used == EmbeddedFormat.TEXT && (format == null || BodyText.isUtf8(bytes))) {
+        } else if (used == EmbeddedFormat.TEXT && (wanted == null || BodyText.isUtf8(bytes))) {
             json.writeString(new String(bytes, StandardCharsets.UTF_8));
-        } else if (used == EmbeddedFormat.JSON && (format == null || BodyText.isUtf8(bytes) && isJson(bytes))) {
+        } else if (used == EmbeddedFormat.JSON && (wanted == null || BodyText.isUtf8(bytes) && isJson(bytes))) {
             // In valid JSON a line break can only stand between tokens.
             json.writeRawValue(new String(bytes, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' '));
         } else {
@@ -96,7 +112,7 @@ final class RecordJson {
                     + (decoded instanceof Decoded.Undecodable it ? " (" + it.why() + ")" : "")
                     + "; read it as binary, or seek past it");
         }
-        if (format == null && used != EmbeddedFormat.JSON) json.writeStringProperty(name + "_format", used.label());
+        if (wanted == null && used != EmbeddedFormat.JSON) json.writeStringProperty(name + "_format", used.label());
     }
 
     /// A record must not turn into Base64 only because the registry is unavailable for a moment.

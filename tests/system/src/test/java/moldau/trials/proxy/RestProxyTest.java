@@ -230,6 +230,18 @@ class RestProxyTest {
     }
 
     @Test
+    void aJobOfAnotherFormatIsDeliveredWithTheReason() throws IOException {
+        user.post(create("odd-jobs", 1), "7").expect(200);
+        admin.alterConfigs(Admin.GROUP, "choosy",
+                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+
+        Reply taken = user.await("POST", "/queues/choosy/take?topic=odd-jobs&format=avro", "receipt").expect(200);
+
+        assertEquals("['Nw==']", taken.column("value", "records"));
+        assertTrue(taken.column("error", "records").contains("does not have the format avro"));
+    }
+
+    @Test
     void jobsComeAgainUntilTheyAreAcknowledged() throws IOException {
         user.post(create("jobs", 1), "0\n1\n2").expect(200);
         admin.alterConfigs(Admin.GROUP, "workers", List.of(
