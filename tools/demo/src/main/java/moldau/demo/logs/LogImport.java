@@ -124,8 +124,11 @@ public final class LogImport implements AutoCloseable {
 
     private void open(Line firstRequest) {
         // The logs of two sites can start with the same line, such as that of a health check.
-        boolean namesHost = !AccessLogLine.parse(firstRequest.text()).host().isEmpty();
-        String found = digest((namesHost ? "" : source.site) + " " + firstRequest.text().strip());
+        AccessLogLine line = AccessLogLine.parse(firstRequest.text());
+        // The digest is stored, and there are few enough addresses to try them all.
+        String text = firstRequest.text().strip().replace(line.address(), "");
+        for (String each : line.forwardedFor()) text = text.replace(each, "");
+        String found = digest((line.host().isEmpty() ? source.site : "") + " " + text);
         if (found.equals(identity)) return;
         close();
         checkpoint = new LogCheckpoint(target, found);
