@@ -100,6 +100,7 @@ class DataCommandsTest {
                 {"note":"=1+1","zip":"10115","n":-1.50,"tags":["a,b"],"-x":true}
                 {"note":"'@you\\nand \\"me\\"","zip":"","n":2}
                 +plain text
+                {"note":null}
                 """;
         fill("notes", values, "-k", "@key");
 

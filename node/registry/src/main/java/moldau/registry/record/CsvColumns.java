@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /// The columns in which records are exported: the records' own parts, and then the outermost fields of their values.
@@ -47,7 +48,8 @@ public final class CsvColumns {
         for (String each : record.names()) {
             if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
         }
-        return !record.names().isEmpty();
+        // A row with only empty cells stands for a tombstone.
+        return record.object().values().stream().anyMatch(Objects::nonNull);
     }
 
     /// Whether the row of this record holds all of its value that was asked for.
