@@ -91,7 +91,7 @@ try {
   await picture('balance')
   await press('Enter')
   await closed()
-  await see('1 partition remaining')
+  await see('2 partitions remaining')
   await picture('moving')
   await push('Cancel all')
   await see('the data that was already copied is deleted')

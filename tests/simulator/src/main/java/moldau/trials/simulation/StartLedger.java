@@ -24,11 +24,14 @@ final class StartLedger {
     /// By name, because a request that comes late reaches the next topic of that name.
     private final Map<TopicPartition, Long> requested = new HashMap<>();
     private final Map<LogId, History> logs = new LinkedHashMap<>();
+    private final Map<TopicPartition, History> newestByName = new HashMap<>();
     private final Set<SimHost> wereFull = new HashSet<>();
 
     private static final class History {
         final Map<SimHost, Replica> replicas = new LinkedHashMap<>();
         int newestEpoch;
+        /// A newer topic has its name. A broker that has not heard of that yet sees the remote segments being deleted.
+        boolean isDeleted;
         /// The highest start that was answered, and the leader epoch from which on it holds.
         long answered;
         int answeredEpoch;
@@ -80,8 +83,12 @@ final class StartLedger {
     ///
     /// @param expiredTo how far retention may have raised the start of a partition
     void look(SimHost host, Partition partition, ToLongFunction<Partition> expiredTo) {
-        History history = logs.computeIfAbsent(
-                new LogId(partition.topicId(), partition.name().partition()), _ -> new History());
+        History history = logs.computeIfAbsent(new LogId(partition.topicId(), partition.name().partition()), _ -> {
+            var fresh = new History();
+            History older = newestByName.put(nameOf(partition), fresh);
+            if (older != null) older.isDeleted = true;
+            return fresh;
+        });
         Replica replica = history.replicas.computeIfAbsent(host, _ -> new Replica());
         if (replica.partition != partition) {
             boolean hasRestarted = replica.life != null && replica.life != host.life();
@@ -108,8 +115,10 @@ final class StartLedger {
         Partition partition = replica.partition;
         long start = partition.log().earliestOffset();
         int epoch = partition.leaderEpoch();
-        if (start > replica.start) {
-            long asked = requested(new TopicPartition(partition.name().topic(), partition.name().partition()));
+        // Only an undelete gives a deleted topic a new leader epoch.
+        if (epoch > history.newestEpoch) history.isDeleted = false;
+        if (start > replica.start && !history.isDeleted) {
+            long asked = requested(nameOf(partition));
             long allowed = Math.max(asked, expiredTo.applyAsLong(partition));
             if (start > allowed) {
                 broken(host, partition, "though neither a request nor retention deletes more than " + allowed);
@@ -130,6 +139,10 @@ final class StartLedger {
         history.newestEpoch = Math.max(history.newestEpoch, epoch);
         replica.start = start;
         replica.leaderEpoch = epoch;
+    }
+
+    private static TopicPartition nameOf(Partition partition) {
+        return new TopicPartition(partition.name().topic(), partition.name().partition());
     }
 
     private void broken(SimHost host, Partition partition, String why) {
