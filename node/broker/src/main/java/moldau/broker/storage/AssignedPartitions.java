@@ -172,7 +172,9 @@ public final class AssignedPartitions {
     private void arrived(LogOpener.Wanted wanted, LogOpener.Opened opened) {
         ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
         if (opened != null) adopt(opened, image);
-        else shard.unreadable(wanted.topicId(), wanted.name().partition());
+        else if (!opener.kept().isDeleted(wanted.topicId())) {
+            shard.unreadable(wanted.topicId(), wanted.name().partition());
+        }
         if (!stopped) again(wanted, image);
         else if (openings.isEmpty() && settled != null) settled.run();
     }

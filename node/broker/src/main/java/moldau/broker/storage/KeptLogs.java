@@ -170,6 +170,11 @@ public final class KeptLogs {
         LOG.info("The topic of {} in {} was deleted while this broker was down; the log is kept", name, directory);
     }
 
+    /// Whether the newest metadata that any loop has seen lacks this topic.
+    boolean isDeleted(Uuid topicId) {
+        return newest.get().image.topic(topicId) == null;
+    }
+
     /// Prepares the opening of a log: a kept topic's log makes way for it, and its own kept log comes back. Blocks.
     ///
     /// @return false if it has to be tried again in a moment

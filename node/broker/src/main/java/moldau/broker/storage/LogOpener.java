@@ -53,7 +53,7 @@ public final class LogOpener {
 
     /// What became of one wanted partition. On the shard's loop.
     interface Outcome {
-        /// @param opened null if its directory failed
+        /// @param opened null if its directory failed, or its topic was deleted meanwhile
         void opened(Wanted wanted, Opened opened);
     }
 
@@ -122,6 +122,8 @@ public final class LogOpener {
         var later = new ArrayList<Wanted>(0);
         var noRoom = new ArrayList<Wanted>(0);
         shard.work().run(lane, () -> openAll(shard, job, opened, failed, later, noRoom), shard.loop(), failure -> {
+            // The next topic of that name may keep the place, and this loop would never apply metadata again.
+            later.removeIf(each -> kept.isDeleted(each.topicId()) && failed.add(each));
             again(shard, lane, later, AGAIN_NANOS, outcome);
             again(shard, lane, noRoom, FULL_AGAIN_NANOS, outcome);
             for (Opened each : opened) outcome.opened(each.wanted(), each);

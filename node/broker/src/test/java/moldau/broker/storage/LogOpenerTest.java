@@ -137,6 +137,16 @@ class LogOpenerTest {
     }
 
     @Test
+    void aLogOfADeletedTopicStopsWaitingForThePlaceThatTheNextTopicHasTaken() {
+        disk(A);
+        var start = new Start(List.of(A));
+        start.open(OTHER, A);
+        start.opener.kept().saw(ClusterImage.EMPTY, 1);
+
+        assertNull(start.open(TOPIC, A));
+    }
+
+    @Test
     void aLogIsFoundWhereItIs() {
         leave(B, TOPIC);
 
