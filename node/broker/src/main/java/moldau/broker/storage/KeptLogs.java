@@ -172,7 +172,8 @@ public final class KeptLogs {
 
     /// Whether the newest metadata that any loop has seen lacks this topic.
     boolean isDeleted(Uuid topicId) {
-        return newest.get().image.topic(topicId) == null;
+        Seen seen = newest.get();
+        return seen.end >= 0 && seen.image.topic(topicId) == null;
     }
 
     /// Prepares the opening of a log: a kept topic's log makes way for it, and its own kept log comes back. Blocks.
