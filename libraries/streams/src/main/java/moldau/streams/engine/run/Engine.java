@@ -88,6 +88,7 @@ public final class Engine {
     private final AtomicBoolean isFinishing = new AtomicBoolean();
     private final Watch watch = new Watch();
     private final HelperThreads helpers = new HelperThreads();
+    private final Runnable finishing = asOwn(this::finish);
     /// Held while the program's handler hears of a failure of the whole instance, which it does once.
     private final Object reporting = new Object();
     private boolean hasReported;
@@ -182,8 +183,8 @@ public final class Engine {
     public void start() {
         open();
         if (!lifecycle.go(State.REBALANCING)) return;
-        helpers.watch(clientId + "-FailureThread", why -> HelperThreads.whenMemoryAllows(
-                () -> ScopedValue.where(WORKS_FOR, this).run(() -> fail(why))));
+        Runnable failing = asOwn(() -> fail(helpers.failure()));
+        helpers.watch(clientId + "-FailureThread", _ -> HelperThreads.whenMemoryAllows(failing));
         try {
             application.globals().fill(clientId + "-GlobalStreamThread");
         } catch (RuntimeException failure) {
@@ -378,9 +379,15 @@ public final class Engine {
     /// may be one that is waited for, or one that is not to wait.
     private synchronized void finishIfLast() {
         if (!threads.isEmpty() || !lifecycle.state().isShuttingDown() || isFinishing.get()) return;
-        Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false).start(helpers.guarded(
-                () -> HelperThreads.whenMemoryAllows(() -> ScopedValue.where(WORKS_FOR, this).run(this::finish))));
+        Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false)
+                .start(helpers.guarded(() -> HelperThreads.whenMemoryAllows(finishing)));
         isFinishing.set(true);
+    }
+
+    /// A step for one of the instance's own threads. It is created early, because a thread that runs out of memory
+    /// while it creates the step could not retry it.
+    private Runnable asOwn(Runnable step) {
+        return () -> ScopedValue.where(WORKS_FOR, this).run(step);
     }
 
     private void finish() {
