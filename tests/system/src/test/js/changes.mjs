@@ -91,7 +91,13 @@ try {
   await picture('balance')
   await press('Enter')
   await closed()
-  await see('2 partitions remaining')
+  // Every partition with records waits behind the test's throttle, and which internal ones have records varies.
+  await page.waitForFunction(() => {
+    const text = document.body.textContent
+    const listed = text.split('raise the replication factor').length - 1
+    const remaining = Number(document.body.innerText.match(/(\d+) partitions? remaining/)?.[1])
+    return remaining === listed && text.includes('orders-0') && !/orders-[12]/.test(text)
+  })
   await picture('moving')
   await push('Cancel all')
   await see('the data that was already copied is deleted')
