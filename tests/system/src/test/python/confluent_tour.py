@@ -28,8 +28,12 @@ def member(group: str, protocol: str, subscription: str) -> Consumer:
 
 
 def read(consumer: Consumer, count: int) -> list[str]:
+    # One record at a time, because consume() returns before its timeout with fewer records than it was asked for.
     values = []
-    for message in consumer.consume(count, SECONDS):
+    for _ in range(count):
+        message = consumer.poll(SECONDS)
+        if message is None:
+            raise TimeoutError(f"only {len(values)} of {count} records came")
         if message.error():
             raise KafkaException(message.error())
         values.append((message.value() or b"").decode())
