@@ -115,6 +115,37 @@ class ProducerTest {
                 answers.stream().map(CompletableFuture::isCompletedExceptionally).toList());
     }
 
+    @Test
+    void anUnansweredBatchIsWrittenToALeaderThatHasLostTheEarlierOnes() {
+        Producer producer = open();
+        send(producer, 0, 1, "");
+        topic.answersLeft = 0;
+        var answers = send(producer, 1, 2, "");
+
+        topic.loseEverything();
+        topic.answersLeft = Integer.MAX_VALUE;
+        universe.run(60 * SECOND);
+
+        assertEquals(List.of("1"), topic.written.get(0));
+        assertTrue(answers.getFirst().isDone() && !answers.getFirst().isCompletedExceptionally());
+    }
+
+    /// The scripted leader recognizes no duplicate, like a real one that knows only a later batch of the producer.
+    @Test
+    void anUnansweredBatchWithALaterOneBehindItIsNotWrittenTwice() {
+        Producer producer = open("batch.size", "100", "request.timeout.ms", "50000");
+        send(producer, 0, 1, "");
+        topic.answersLeft = 0;
+        var answers = send(producer, 1, 3, " ".repeat(200));
+        assertWrittenInOrder(3);
+
+        topic.answersLeft = Integer.MAX_VALUE;
+        universe.run(120 * SECOND);
+
+        assertWrittenInOrder(3);
+        assertTrue(answers.getFirst().isCompletedExceptionally());
+    }
+
     /// Notes what it hears; the tag of a record is its number.
     private static final class Shared implements SharedReceipt {
         final List<String> refused = new ArrayList<>();

@@ -53,6 +53,12 @@ final class ScriptedTopic {
         near = new ScriptedBroker(universe, "near", request -> answer(2, request));
     }
 
+    /// Loses all records, as when an empty replica wins an unclean election.
+    void loseEverything() {
+        written.clear();
+        nextSequence = 0;
+    }
+
     private Response answer(int broker, Request request) {
         return switch (request) {
             case MetadataRequest _ -> metadata();

@@ -59,12 +59,21 @@ final class BatchSettlement {
         boolean loses = isNext || first && batch.lane.underWay == 0;
         // An earlier try may have written it: a broker that started anew knows a producer's last batch
         // alone, and takes older ones for out of order. With a new number it would be there twice.
-        boolean mayBeThere = !isUnwritten && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+        boolean mayBeThere = !isUnwritten && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                && !isOnlyOpenBatch(batch);
         if (!mayBeThere) batch.isUncertain = false;
         if (loses && !mayBeThere) identity.lose();
         // A number that was lost cannot be made good within a transaction.
         return limits.idempotent() && !(loses && mayBeThere)
                 && (limits.transactionalId() == null || !identity.isLost());
+    }
+
+    /// Whether all earlier batches are acknowledged and no later one has left. A leader that held this batch would
+    /// recognize it as the producer's last one. So a leader that refuses it has lost earlier batches, as after an
+    /// unclean election, and does not hold it.
+    private static boolean isOnlyOpenBatch(ProducerBatch batch) {
+        return batch.sequence == batch.lane.writtenEnd
+                && Sequence.plus(batch.sequence, batch.count()) == batch.lane.nextSequence;
     }
 
     private static boolean isOfUnknownTopic(short error) {
