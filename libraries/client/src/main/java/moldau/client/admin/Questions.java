@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -33,20 +34,30 @@ final class Questions {
             Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_LEADER_OR_FOLLOWER,
             Errors.LEADER_NOT_AVAILABLE);
 
+    /// @param ended counts down when the thread is through, which may not have started yet
+    private record OpenCall(CompletableFuture<?> answer, CountDownLatch ended) {}
+
     private final int defaultTimeoutMs;
     private final int retries;
     private final Links links;
-    private final Map<Thread, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final int threadsMax;
+    private final Map<Thread, OpenCall> underWay = new ConcurrentHashMap<>();
     private boolean closing;
 
     Questions(Links links, int retries) {
+        this(links, retries, CallThreads.RUNNING_MAX);
+    }
+
+    /// @param threadsMax how many keys of one call are worked on at once
+    Questions(Links links, int retries, int threadsMax) {
+        this.threadsMax = threadsMax;
         this.links = links;
         this.defaultTimeoutMs = (int) links.timeoutMs();
         this.retries = retries;
     }
 
     <A> KafkaFuture<A> later(AbstractOptions<?> options, Supplier<A> question) {
-        return KafkaFuture.of(asked(options, question));
+        return KafkaFuture.of(asked(options, question, new CallThreads(1)));
     }
 
     /// A question that has no answer but that it is done.
@@ -66,21 +77,26 @@ final class Questions {
         if (keys.isEmpty()) return futures;
         var all = new CompletableFuture<A>();
         for (K key : keys) futures.put(key, KafkaFuture.of(said(all.thenApply(it -> answer.apply(it, key)))));
-        start(options, question, all);
+        start(options, question, all, new CallThreads(1));
         return futures;
     }
 
     /// A question for each of many.
     <K, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-        for (K key : keys) futures.computeIfAbsent(key, _ -> later(options, () -> question.apply(key)));
+        var threads = new CallThreads(threadsMax);
+        for (K key : keys) {
+            futures.computeIfAbsent(key, _ -> KafkaFuture.of(asked(options, () -> question.apply(key), threads)));
+        }
         return futures;
     }
 
     /// A question for each entry, as it is now: the caller may change its map afterwards.
     <K, W, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Map<K, W> wishes, BiFunction<K, W, V> question) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-        wishes.forEach((key, wish) -> futures.put(key, later(options, () -> question.apply(key, wish))));
+        var threads = new CallThreads(threadsMax);
+        wishes.forEach((key, wish) ->
+                futures.put(key, KafkaFuture.of(asked(options, () -> question.apply(key, wish), threads))));
         return futures;
     }
 
@@ -91,7 +107,7 @@ final class Questions {
     <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
             Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
         if (wishes.isEmpty()) return new LinkedHashMap<>();
-        CompletableFuture<Map<K, P>> first = asked(options, () -> request.apply(wishes));
+        CompletableFuture<Map<K, P>> first = asked(options, () -> request.apply(wishes), new CallThreads(1));
         Set<K> read = Collections.synchronizedSet(new HashSet<>());
         return one(options, wishes, (key, wish) -> {
             P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
@@ -100,26 +116,37 @@ final class Questions {
         });
     }
 
-    private <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question) {
+    private <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question, CallThreads threads) {
         var answer = new CompletableFuture<A>();
         CompletableFuture<A> said = said(answer);
-        start(options, question, answer);
+        start(options, question, answer, threads);
         return said;
     }
 
-    private <A> void start(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer) {
+    private <A> void start(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer,
+            CallThreads threads) {
         int timeoutMs = Objects.requireNonNullElse(options.timeoutMs(), defaultTimeoutMs);
         var lastFailure = new AtomicReference<RuntimeException>();
         var inTime = new CompletableFuture<Void>();
+        var ended = new CountDownLatch(1);
         Thread thread = Thread.ofVirtual().name("admin-call").unstarted(() -> {
             try {
-                A found = persist(options, question, answer, lastFailure);
+                A found;
+                try {
+                    // The call may have timed out while this thread waited for its turn.
+                    if (answer.isDone() || inTime.isDone()) return;
+                    found = persist(options, question, answer, lastFailure);
+                } finally {
+                    // The program's callbacks come afterwards, because they may wait for another key of this call.
+                    threads.release();
+                }
                 inTime.complete(null);
                 answer.complete(found);
             } catch (RuntimeException | Error failed) {
                 if (inTime.complete(null)) answer.completeExceptionally(failed);
             } finally {
                 underWay.remove(Thread.currentThread());
+                ended.countDown();
             }
         });
         synchronized (this) {
@@ -127,8 +154,8 @@ final class Questions {
                 answer.completeExceptionally(new IllegalStateException("This Admin is closed. Create a new one."));
                 return;
             }
-            underWay.put(thread, answer);
-            thread.start();
+            underWay.put(thread, new OpenCall(answer, ended));
+            threads.start(thread);
         }
         // What programs chain to a future may block, and so must not run on the JDK's one thread for timeouts.
         inTime.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionallyAsync(_ -> {
@@ -183,9 +210,9 @@ final class Questions {
         }
         Runnable finish = () -> {
             await(timeout);
-            underWay.forEach((thread, answer) -> {
+            underWay.forEach((thread, call) -> {
                 var cut = new TimeoutException("The Admin was closed before the response arrived.");
-                if (answer.completeExceptionally(cut)) thread.interrupt();
+                if (call.answer().completeExceptionally(cut)) thread.interrupt();
             });
             last.run();
         };
@@ -196,8 +223,11 @@ final class Questions {
 
     private void await(Duration timeout) {
         long began = System.nanoTime();
+        long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
         try {
-            for (Thread each : underWay.keySet()) each.join(timeout.minusNanos(System.nanoTime() - began));
+            for (OpenCall each : underWay.values()) {
+                each.ended().await(timeoutNanos - (System.nanoTime() - began), TimeUnit.NANOSECONDS);
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

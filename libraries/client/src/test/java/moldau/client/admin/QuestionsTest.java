@@ -1,0 +1,89 @@
+package moldau.client.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import moldau.base.Endpoint;
+import moldau.client.common.KafkaFuture;
+import moldau.client.common.errors.TimeoutException;
+import moldau.client.net.Links;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Calls with more keys than threads, as on Java 17 and 21. No test sends a request.
+class QuestionsTest {
+    private static final int THREADS = 3;
+    private static final List<Integer> KEYS = IntStream.range(0, 20).boxed().toList();
+
+    private final Links links = new Links(List.of(new Endpoint("127.0.0.1", 9)), "test", 60_000);
+    private final Questions questions = new Questions(links, 0, THREADS);
+    private final Set<Integer> begun = ConcurrentHashMap.newKeySet();
+    private final Semaphore beginnings = new Semaphore(0);
+    private final CompletableFuture<Void> gate = new CompletableFuture<>();
+
+    @AfterEach
+    void close() {
+        gate.complete(null);
+        links.close();
+    }
+
+    /// Returns when all threads wait at the gate.
+    private Map<Integer, KafkaFuture<Integer>> heldCall() throws InterruptedException {
+        Map<Integer, KafkaFuture<Integer>> answers = questions.one(new ListOffsetsOptions(), KEYS, key -> {
+            begun.add(key);
+            beginnings.release();
+            gate.join();
+            return -key;
+        });
+        beginnings.acquire(THREADS);
+        return answers;
+    }
+
+    @Test
+    void keysTakeTurnsAndClosingWaitsForAllOfThem() throws Exception {
+        var answers = heldCall();
+        assertEquals("another call", questions.later(new ListOffsetsOptions(), () -> "another call").get());
+        assertEquals(Set.of(0, 1, 2), begun);
+
+        gate.complete(null);
+        questions.close(Duration.ofMillis(Long.MAX_VALUE), () -> { });
+
+        for (int key : KEYS) assertEquals(-key, answers.get(key).getNow(null));
+    }
+
+    @Test
+    void callbacksMayWaitForLaterKeysOfTheirCall() throws Exception {
+        var answers = heldCall();
+        CompletableFuture<Integer> last = answers.get(KEYS.getLast()).toCompletionStage().toCompletableFuture();
+        var sums = KEYS.subList(0, THREADS).stream()
+                .map(key -> answers.get(key).thenApply(value -> value + last.join())).toList();
+
+        gate.complete(null);
+
+        for (int key = 0; key < THREADS; key++) assertEquals(-key - KEYS.getLast(), sums.get(key).get());
+    }
+
+    @Test
+    void closingFailsTheKeysThatWaitForTheirTurn() throws Exception {
+        var answers = heldCall();
+
+        questions.close(Duration.ZERO, () -> { });
+
+        for (var each : answers.values()) {
+            assertInstanceOf(TimeoutException.class, assertThrows(ExecutionException.class, each::get).getCause());
+        }
+        gate.complete(null);
+        questions.close(Duration.ofMinutes(1), () -> { });
+        assertEquals(Set.of(0, 1, 2), begun);
+    }
+}
