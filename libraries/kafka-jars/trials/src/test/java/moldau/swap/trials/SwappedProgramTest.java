@@ -56,6 +56,13 @@ class SwappedProgramTest {
     }
 
     @Test
+    void oauthForASchemaRegistryIsRefusedWhenItIsConfigured() throws Exception {
+        List<String> said = run(List.of(), RegistryOauthProgram.class).out();
+        assertEquals("the provider is loaded", said.getFirst());
+        assertTrue(said.getLast().contains("bearer.auth.credentials.source"), said.toString());
+    }
+
+    @Test
     void apachesJarsBesideOursAreToldInOneLine() throws Exception {
         List<String> warnings = run(TestedJars.APACHES, Beginning.class).err().stream()
                 .filter(line -> line.startsWith(WARNING)).toList();
