@@ -28,6 +28,7 @@ class ApacheSuiteTest {
         String choice = System.getProperty("kafka.tests", "quick");
         List<Listed> chosen = Lists.passing().stream().filter(each -> isChosen(each, choice)).toList();
         assertFalse(chosen.isEmpty(), "passing.tsv has no class for -Dkafka.tests=" + choice);
+        if (chosen.stream().anyMatch(Listed::needsNodes)) SuiteRun.prepareQuickStarts();
 
         List<Result> results = new SuiteRun(emptied(FOLDER))
                 .run(chosen.stream().map(Listed::name).toList(), Integer.getInteger("kafka.tests.jobs", 1));

@@ -40,6 +40,20 @@ final class SuiteRun {
         Files.write(folder.resolve("left-out.tsv"), Lists.lines("left-out.tsv"));
     }
 
+    /// Has the launcher make its AOT caches, which halve the cost of starting a node. Some tests restart nodes in a
+    /// loop, within a time limit that was set for brokers in the test's own process.
+    static void prepareQuickStarts() throws IOException, InterruptedException {
+        Path checkout = Path.of("../..").toRealPath();
+        Path jars = checkout.resolve("tools/cli/target/dist/lib");
+        var launcher = new ProcessBuilder("bash", "-c", ". bin/launch.sh && find_jdk && train")
+                .directory(checkout.toFile()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        launcher.environment().put("LIB", jars.toString());
+        launcher.start().waitFor();
+        // The launcher keeps this file only if it has failed.
+        Path log = jars.resolve("training.log");
+        if (Files.exists(log)) throw new AssertionError("no AOT cache was made, see " + log);
+    }
+
     List<Result> run(List<String> classes, int jobs) throws InterruptedException, ExecutionException {
         int count = Math.clamp(jobs, 1, JOBS_MAX);
         var results = new ArrayList<Result>();
