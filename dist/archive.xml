@@ -7,7 +7,7 @@
     <fileSet>
       <directory>..</directory>
       <outputDirectory/>
-      <includes><include>README.md</include><include>LICENSE</include><include>config/*</include><include>examples/*</include><include>docs/**</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes>
+      <includes><include>README.md</include><include>LICENSE</include><include>config/*</include><include>examples/*</include><include>docs/**</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include><include>SECURITY.md</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -58,6 +58,7 @@
             <configuration>
               <executable>bash</executable>
               <commandlineArgs>pack ${packages}</commandlineArgs>
+              <environmentVariables><MAVEN_REPOSITORY>${settings.localRepository}</MAVEN_REPOSITORY></environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -20,6 +20,9 @@ archives() {
   diff -r "$ROOT/srv/moldau" "$unzipped"/*/
   diff <(cd "$ROOT/srv/moldau" && find . -printf '%p %M\n' | sort) <(cd "$unzipped"/*/ && find . -printf '%p %M\n' | sort)
 
+  has_true_inventory "$ROOT/srv/moldau"
+  (cd "$PACKAGES" && sha256sum --quiet -c ./*.sha256)
+
   start "${node[@]}"
   # Its first use makes the caches, beside the node.
   for _ in $(seq 900); do
@@ -39,4 +42,12 @@ archives() {
   over_earlier_data /srv/data/logs "${node[@]}"
   rm -r "$ROOT/srv/moldau"
   [ -e "$ROOT/srv/data/logs/meta.properties" ] || fail "the data went with the archive"
+}
+
+# The bill of materials names every jar of others with its checksum, and the notices have the text of a license.
+has_true_inventory() { # installation
+  diff <(jq -r '.components[] | select(.type == "library") | .hashes[0].content + "  " + ."bom-ref"' "$1/sbom.cdx.json" | sort) \
+    <(cd "$1" && find lib -name '*.jar' ! -name 'moldau-*' -exec sha256sum {} + | sort)
+  grep -q '^lib/avro-.*\.jar: META-INF/NOTICE$' "$1/THIRD-PARTY.txt" || fail "THIRD-PARTY.txt lacks Avro's notice"
+  [ -s "$1/runtime/legal/java.base/LICENSE" ] || fail "the runtime has no license"
 }

@@ -1,0 +1,41 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Writes `THIRD-PARTY.txt` and `sbom.cdx.json` into an installation: `Inventory TREE BUILT_LIB REPOSITORY VERSION`.
+///
+/// It starts from the jars that are really there, and not from Maven's dependencies, because each package has its own
+/// selection of them. A jar whose origin or license cannot be found stops the build.
+final class Inventory {
+    private Inventory() {
+    }
+
+    static void main(String[] arguments) throws IOException {
+        Path tree = Path.of(arguments[0]);
+        var repository = new LocalRepository(Path.of(arguments[2]));
+        List<Component> components = new ArrayList<>();
+        try {
+            for (Path jar : othersJars(tree.resolve("lib"))) {
+                // A package may leave parts of a jar out, so the jar is recognized by the copy that Maven made.
+                Path built = Path.of(arguments[1]).resolve(tree.resolve("lib").relativize(jar));
+                components.add(repository.describe(Files.exists(built) ? built : jar, tree.relativize(jar)));
+            }
+        } catch (IllegalArgumentException e) {
+            System.err.println("pack: " + e.getMessage());
+            System.exit(1);
+        }
+        if (Files.isDirectory(tree.resolve("runtime"))) components.add(Component.runtime());
+        Files.writeString(tree.resolve("THIRD-PARTY.txt"), Notices.of(tree, components));
+        Files.writeString(tree.resolve("sbom.cdx.json"), Sbom.of(tree, arguments[3], components));
+    }
+
+    private static List<Path> othersJars(Path lib) throws IOException {
+        try (Stream<Path> files = Files.walk(lib)) {
+            return files.filter(each -> each.toString().endsWith(".jar"))
+                    .filter(each -> !each.getFileName().toString().startsWith("moldau-")).sorted().toList();
+        }
+    }
+}
