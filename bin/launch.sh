@@ -120,6 +120,32 @@ train() {
   rm -f "$server.new" "$tool.new" "$LIB/.training"
 }
 
+# Sets DUCKDB to the directory of DuckDB's jar. The jar as it is published unpacks 70 MB at every start, so the first
+# query splits it, if it may write there. The copy has the jar's time, by which a replaced jar is noticed.
+find_duckdb() {
+  local jar=$LIB/sql/duckdb_jdbc.jar split=$LIB/sql/split work
+  DUCKDB=$LIB/sql
+  [ -e "$jar" ] || return 0
+  if [ -d "$split" ] && [ ! "$jar" -nt "$split" ] && [ ! "$jar" -ot "$split" ]; then DUCKDB=$split; return; fi
+  [ -z "${MOLDAU_LIB:-}" ] && [ -x "$JDK/bin/jar" ] && work=$(mktemp -d "$split.XXXXXX" 2> /dev/null) || return 0
+  [ ! -d "$split" ] || rm -rf "$split"
+  # Another query may have done the same meanwhile.
+  if split_duckdb "$jar" "$work" 2> /dev/null && chmod 755 "$work" && touch -r "$jar" "$work" && [ ! -e "$split" ] \
+      && mv "$work" "$split"; then DUCKDB=$split
+  else rm -rf "$work"; fi
+}
+
+# Puts a jar with only DuckDB's classes into a directory, and beside it the native library for this platform, where
+# DuckDB looks for it next.
+split_duckdb() { # ABSOLUTE_PATH_OF_JAR DIRECTORY
+  local system=linux arch=amd64 library jar=("$JDK/bin/jar" -J-XX:TieredStopAtLevel=1)
+  case ${OSTYPE:-} in darwin*) system=macos ;; esac
+  case $(uname -m) in x86_64) ;; aarch64 | arm64) arch=arm64 ;; *) return 1 ;; esac
+  library=libduckdb_java.so_${system}_$arch
+  (cd "$2" && "${jar[@]}" xf "$1" org META-INF "$library" && [ -e "$library" ] \
+    && "${jar[@]}" c0fM duckdb_classes.jar META-INF org && rm -rf META-INF org)
+}
+
 # MaxInlineLevel: with the default of 15 the compiler makes of one connection's turn a method of 9 KB of
 # bytecode and 70 KB of code, at a second or two each; with 4 it needs half the time and what it makes is no
 # slower (docs/internals/profiles.md).
@@ -168,7 +194,7 @@ launch() {
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
   # A query may read millions of records, so the optimizing compiler pays there as it does in a node.
-  if [ "${1:-}" = sql ]; then more_jars=":$LIB/sql/*"
+  if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
   elif [ "${MOLDAU_ROLE:-}" != server ] && [ "${1:-}" != analytics ]; then args+=(-XX:TieredStopAtLevel=1); fi
   # Web analytics keeps its state stores on the heap.
   if [ "${1:-}" = analytics ]; then jvm_options 2g; else jvm_options; fi

@@ -2,6 +2,7 @@ package moldau.cli;
 
 import java.util.List;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
 
 /// The `moldau` command, and Kafka's scripts, whose name comes as the first word. What a command does
@@ -14,9 +15,8 @@ public final class Main {
         int exit = run(terminal, List.of(args));
         terminal.out().flush();
         terminal.err().flush();
-        // Halting runs no hooks: right for commands, which have none, and wrong for a server, which
-        // does not come here before it has stopped.
-        Runtime.getRuntime().halt(exit);
+        // A server needs its shutdown hooks, but it does not come here before it has stopped.
+        ProcessEnd.with(exit);
     }
 
     /// Runs a command to its end.

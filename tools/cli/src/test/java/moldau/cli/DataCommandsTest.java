@@ -216,6 +216,23 @@ class DataCommandsTest {
     }
 
     @Test
+    void aColumnThatOneValueMakesTextIsExplainedWhereverThatValueIs() {
+        for (int odd : new int[] {0, 1_500}) {
+            String topic = "prices" + odd;
+            fill(topic, IntStream.range(0, 3_000)
+                    .mapToObj(i -> "{\"id\":" + i + ",\"price\":" + (i == odd ? "\"n/a\"" : i) + "}")
+                    .collect(Collectors.joining("\n")));
+
+            for (String each : List.of("max(price)", "sum(price)")) {
+                Said said = say("", "sql", "select " + each + " from " + topic);
+                assertTrue(said.err().contains("\"price\" is compared and sorted as text"), said.toString());
+            }
+            assertEquals("", say("", "sql", "select max(id) from " + topic).err());
+            assertEquals("m\n2999.0\n", sql("select max(try_cast(price as double)) m from " + topic));
+        }
+    }
+
+    @Test
     void protobufsLongNumbersAreNumbers() throws IOException {
         register("meters-value", "meter.proto", "syntax = \"proto3\"; message Meter { string id = 1; int64 wh = 2; }");
         fill("meters", "id,wh\n7,9007199254740993\n8,2\n", "--csv", "--encode");

@@ -1,8 +1,10 @@
 package moldau.cli.sql;
 
+import java.time.Instant;
 import org.duckdb.DuckDBColumnType;
 
 /// The type of a column. Times and JSON travel as numbers and texts, and the table's view converts them.
+/// A cell is a `Boolean`, a `Long`, a `Double`, or the bytes of a text in UTF-8.
 enum ColumnType {
     /// Only nulls were seen.
     UNKNOWN(DuckDBColumnType.VARCHAR, "%s"),
@@ -21,6 +23,10 @@ enum ColumnType {
     ColumnType(DuckDBColumnType carrier, String conversion) {
         this.carrier = carrier;
         this.conversion = conversion;
+    }
+
+    static long micros(Instant time) {
+        return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
     }
 
     String converted(String column) {

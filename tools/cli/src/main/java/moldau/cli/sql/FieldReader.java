@@ -1,9 +1,10 @@
 package moldau.cli.sql;
 
 import java.io.StringWriter;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,9 @@ final class FieldReader {
     private final Map<String, Integer> positions = new HashMap<>();
     /// The fields that have a column; null if other fields do not matter to the query.
     private final Set<String> expected;
+    private final FieldScanner scanner;
+    /// The columns of text in which this reader has met a number.
+    private final Set<String> mixed = new HashSet<>();
 
     /// @param known is told of each value that does not fit its column, and of each field that is not expected
     FieldReader(TopicColumns known, List<Column> wanted, Set<String> expected) {
@@ -37,6 +41,7 @@ final class FieldReader {
         for (int i = 0; i < wanted.size(); i++) {
             if (wanted.get(i).own() == null) positions.put(wanted.get(i).name(), i);
         }
+        scanner = new FieldScanner(wanted, positions, expected);
     }
 
     boolean wantsAny() {
@@ -45,8 +50,19 @@ final class FieldReader {
 
     /// @param numbers the fields that a schema declares as numbers, although their values may be in quotes
     /// @return false if the bytes are not a JSON object; all cells are then null
-    boolean read(byte[] json, int length, Set<String> numbers, Object[] cells) {
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json, 0, length)) {
+    boolean read(byte[] json, int from, int length, Set<String> numbers, Object[] cells) {
+        return scan(json, from, length, cells) || parse(json, from, length, numbers, cells);
+    }
+
+    /// @return false if the record needs [#parse]; all cells are then null
+    boolean scan(byte[] json, int from, int length, Object[] cells) {
+        if (scanner.scan(json, from, from + length, cells)) return true;
+        Arrays.fill(cells, null);
+        return false;
+    }
+
+    boolean parse(byte[] json, int from, int length, Set<String> numbers, Object[] cells) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json, from, length)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) return false;
             int missing = positions.size();
             for (String name; (missing > 0 || expected != null) && (name = parser.nextName()) != null; ) {
@@ -74,13 +90,15 @@ final class FieldReader {
             known.widen(name, seen);
             return null;
         }
+        if (type == ColumnType.TEXT && parser.currentToken().isNumeric() && mixed.add(name)) known.noteNumber(name);
         boolean isQuoted = parser.currentToken() == JsonToken.VALUE_STRING;
         return switch (type) {
             case BOOLEAN -> parser.getBooleanValue();
             case INTEGER -> isQuoted ? Long.parseLong(parser.getString()) : parser.getLongValue();
             case REAL -> isQuoted ? Double.parseDouble(parser.getString()) : parser.getDoubleValue();
-            case DATE, TIME -> micros(TimeText.parse(parser.getString()));
-            default -> parser.currentToken().isStructStart() ? copied(parser) : parser.getString();
+            case DATE, TIME -> ColumnType.micros(TimeText.parse(parser.getString()));
+            default -> (parser.currentToken().isStructStart() ? copied(parser) : parser.getString())
+                    .getBytes(StandardCharsets.UTF_8);
         };
     }
 
@@ -110,10 +128,6 @@ final class FieldReader {
         } catch (NumberFormatException e) {
             return ColumnType.TEXT;
         }
-    }
-
-    private static long micros(Instant time) {
-        return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
     }
 
     private static String copied(JsonParser parser) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ProcessEnd;
 import org.duckdb.DuckDBDriver;
 
 /// DuckDB in memory. It loads no extension, opens no connection, and reaches no file outside its own temporary
@@ -35,6 +36,8 @@ final class LockedDatabase implements AutoCloseable {
             throw failure("no temporary directory can be created: " + e.getMessage());
         }
         Runtime.getRuntime().addShutdownHook(cleaner);
+        // DuckDB also deletes its library in a hook, if it had to unpack it.
+        ProcessEnd.runHooks();
         try {
             connection = new DuckDBDriver().connect("jdbc:duckdb:", settings(memoryMb));
             for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",

@@ -32,7 +32,6 @@ final class RowMaker implements Shape<RowMaker.Row> {
     private final FieldReader fields;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
-    private byte[] scratch = new byte[1024];
     private ParsedSchema lastSchema;
     private Set<String> numbersOfLastSchema;
 
@@ -55,9 +54,9 @@ final class RowMaker implements Shape<RowMaker.Row> {
                 case TIMESTAMP -> micros(at.timestamp());
                 case PARTITION -> (long) partition.partition();
                 case OFFSET -> at.offset();
-                case KEY -> text(decoder.key(RECEIVED.of(partition, batch, at)), at.key());
-                case VALUE -> text(decoder.value(RECEIVED.of(partition, batch, at)), at.value());
-                case HEADERS -> headers(at.headers());
+                case KEY -> utf8(text(decoder.key(RECEIVED.of(partition, batch, at)), at.key()));
+                case VALUE -> utf8(text(decoder.value(RECEIVED.of(partition, batch, at)), at.value()));
+                case HEADERS -> utf8(headers(at.headers()));
             };
         }
         return new Row(at.offset(), cells, isUnstructured);
@@ -70,18 +69,19 @@ final class RowMaker implements Shape<RowMaker.Row> {
 
     private boolean readFields(TopicPartition partition, Batch batch, Records at, Object[] cells) {
         int length = at.valueSize();
-        if (length > scratch.length) scratch = new byte[length];
-        at.window().get(at.valuePosition(), scratch, 0, length);
+        ByteBuffer window = at.window();
+        byte[] bytes = window.hasArray() ? window.array() : at.valueBytes();
+        int from = window.hasArray() ? window.arrayOffset() + at.valuePosition() : 0;
         // A header may name the schema of a value that happens to begin like JSON.
-        if (length == 0 || scratch[0] != '{' || at.headerCount() > 0) {
+        if (length == 0 || bytes[from] != '{' || at.headerCount() > 0) {
             Received record = RECEIVED.of(partition, batch, at);
             if (answered(decoder.value(record)) instanceof Decoded.Text decoded) {
                 byte[] json = decoded.searched().getBytes(StandardCharsets.UTF_8);
                 boolean hasSchema = !decoded.format().equals("CBOR") && !decoded.format().equals("MSGPACK");
-                return fields.read(json, json.length, hasSchema ? declaredNumbers() : Set.of(), cells);
+                return fields.read(json, 0, json.length, hasSchema ? declaredNumbers() : Set.of(), cells);
             }
         }
-        return fields.read(scratch, length, Set.of(), cells);
+        return fields.read(bytes, from, length, Set.of(), cells);
     }
 
     private Set<String> declaredNumbers() {
@@ -99,6 +99,10 @@ final class RowMaker implements Shape<RowMaker.Row> {
     private static Decoded answered(Decoded decoded) {
         if (decoded instanceof Decoded.Unanswered silence) throw silence.why();
         return decoded;
+    }
+
+    private static byte[] utf8(String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static String text(Decoded decoded, ByteBuffer bytes) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Queue;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.client.Consumer;
+import moldau.client.Refused;
+import moldau.wire.Errors;
 
 /// Reads slices of partitions as rows, for one thread at a time. Several readers may take from one queue.
 final class SliceReader implements AutoCloseable {
@@ -20,6 +22,7 @@ final class SliceReader implements AutoCloseable {
     private Slice slice;
     private long records;
     private long unstructured;
+    private long deleted;
 
     SliceReader(TopicSource source, RowMaker maker, Queue<Slice> slices) {
         this.slices = slices;
@@ -32,7 +35,7 @@ final class SliceReader implements AutoCloseable {
         long reached = -1;
         long deadlineNanos = 0;
         while (rows.isEmpty() && (slice != null || beginSlice())) {
-            consumer.poll(POLL, (_, row) -> take((RowMaker.Row) row));
+            poll();
             // Markers, aborted records and compaction leave offsets without rows, so only the position shows the end.
             long position = consumer.position(slice.partition());
             if (position >= slice.to()) {
@@ -47,6 +50,29 @@ final class SliceReader implements AutoCloseable {
             }
         }
         return rows;
+    }
+
+    private void poll() {
+        try {
+            consumer.poll(POLL, (_, row) -> take((RowMaker.Row) row));
+        } catch (Refused e) {
+            if (e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
+            passDeleted();
+        }
+    }
+
+    /// Retention may overtake a query of a busy topic. A log that has lost its end, however, now has other records
+    /// under the same offsets.
+    private void passDeleted() {
+        long position = consumer.position(slice.partition());
+        long first = consumer.beginningOffsets(List.of(slice.partition())).get(slice.partition());
+        if (position >= slice.to()) return;
+        if (first <= position) {
+            throw LockedDatabase.failure(slice.partition() + " was truncated or created again while the query read"
+                    + " offset " + position + "; run the query again");
+        }
+        deleted += Math.min(first, slice.to()) - position;
+        consumer.seek(slice.partition(), first);
     }
 
     private boolean beginSlice() {
@@ -71,6 +97,11 @@ final class SliceReader implements AutoCloseable {
     /// How many of the records had a value without fields, where fields were wanted.
     long unstructured() {
         return unstructured;
+    }
+
+    /// How many offsets were deleted before this reader came to them.
+    long deleted() {
+        return deleted;
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import moldau.base.Printable;
 import moldau.registry.record.CsvColumns;
 
 /// The fields that the values of a topic are known to have. A sample gives the first idea of them. Readers widen it
@@ -34,6 +36,8 @@ final class TopicColumns {
     record Column(String name, ColumnType type, Own own) {}
 
     private final Map<String, ColumnType> fields = new LinkedHashMap<>();
+    /// What some values of a column of text are instead: [ColumnType#REAL] for numbers, or [ColumnType#TIME].
+    private final Map<String, ColumnType> mixed = new LinkedHashMap<>();
     private boolean hasWidened;
     private boolean isCut;
 
@@ -47,6 +51,36 @@ final class TopicColumns {
         ColumnType wider = known == null ? seen : known.with(seen);
         hasWidened |= wider != known;
         fields.put(field, wider);
+        if (wider != ColumnType.TEXT) return;
+        if (isNumber(known) || isNumber(seen)) noteNumber(field);
+        else if (isTime(known) || isTime(seen)) mixed.putIfAbsent(field, ColumnType.TIME);
+    }
+
+    private static boolean isNumber(ColumnType type) {
+        return type == ColumnType.INTEGER || type == ColumnType.REAL;
+    }
+
+    private static boolean isTime(ColumnType type) {
+        return type == ColumnType.DATE || type == ColumnType.TIME;
+    }
+
+    /// Notes that a column of text has a value that is a number. Called by any thread.
+    synchronized void noteNumber(String field) {
+        mixed.put(field, ColumnType.REAL);
+    }
+
+    /// Explains each of these fields that is text although it has numbers or times, because 9 then sorts after 10.
+    synchronized List<String> explainMixed(Predicate<String> isUsed) {
+        var lines = new ArrayList<String>();
+        mixed.forEach((field, type) -> {
+            if (!isUsed.test(field)) return;
+            boolean hasNumbers = type == ColumnType.REAL;
+            String name = Printable.escape(LockedDatabase.identifier(field));
+            lines.add(name + " is compared and sorted as text, because only some of its values are "
+                    + (hasNumbers ? "numbers of up to 64 bits" : "times") + "; try_cast(" + name + " as "
+                    + (hasNumbers ? "double" : "timestamptz") + ") converts them, and gives NULL for the rest");
+        });
+        return lines;
     }
 
     /// The columns as they are known now. From here on, [#hasWidened] tells whether they were too narrow.

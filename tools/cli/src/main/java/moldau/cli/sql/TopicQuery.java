@@ -23,6 +23,7 @@ final class TopicQuery {
     private final TopicSource source;
     private final String sql;
     private final Map<TopicTable, TopicScan> scans = new LinkedHashMap<>();
+    private SyntaxTree query;
     private int functionCount;
 
     TopicQuery(LockedDatabase database, TopicSource source, String sql) {
@@ -33,16 +34,18 @@ final class TopicQuery {
 
     void run() {
         try {
-            SyntaxTree query = SyntaxTree.parse(database, sql);
-            List<TopicTable> tables = tables(query);
+            query = SyntaxTree.parse(database, sql);
+            List<TopicTable> tables = tables();
             for (int run = 0; run < RUNS_MAX; run++) {
-                runOnce(query, tables);
+                runOnce(tables);
                 if (tables.stream().noneMatch(each -> each.columns.hasWidened())) return;
             }
             throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
         } catch (SQLException e) {
             scans.values().forEach(TopicScan::checkReaders);
             Failure failure = LockedDatabase.failure(e);
+            scans.keySet().forEach(table -> table.columns.explainMixed(query::mentions)
+                    .forEach(each -> failure.hint("in " + table.topic, each)));
             if (!e.getMessage().contains("Referenced column")) throw failure;
             throw failure.hint("to see the columns", "describe TOPIC")
                     .hint("for a field that few records have", "_value->>'NAME'")
@@ -50,7 +53,7 @@ final class TopicQuery {
         }
     }
 
-    private void runOnce(SyntaxTree query, List<TopicTable> tables) throws SQLException {
+    private void runOnce(List<TopicTable> tables) throws SQLException {
         scans.clear();
         try {
             for (TopicTable each : tables) scans.put(each, each.declare(database, query, "scan_" + functionCount++));
@@ -61,7 +64,7 @@ final class TopicQuery {
         }
     }
 
-    private List<TopicTable> tables(SyntaxTree query) throws SQLException {
+    private List<TopicTable> tables() throws SQLException {
         if (query.all().anyMatch(each -> each.text("show_type").equals("SHOW_SPECIAL"))) {
             throw LockedDatabase.failure("the tables are the cluster's topics").hint("to list them", "moldau topics");
         }
@@ -106,6 +109,12 @@ final class TopicQuery {
             if (scan.unstructured() > 0) {
                 remarks.add(table.topic + ": values that are not JSON objects and cannot be decoded to one: "
                         + scan.unstructured() + "; their fields are NULL, and _value has their text");
+            }
+            table.columns.explainMixed(field -> scan.used().stream().anyMatch(each -> each.name().equals(field)))
+                    .forEach(each -> remarks.add(table.topic + ": " + each));
+            if (scan.deleted() > 0) {
+                remarks.add(table.topic + ": offsets that were deleted while the query ran, and are missing from its"
+                        + " result: " + scan.deleted());
             }
             if (table.columns.isCut()) {
                 remarks.add(table.topic + ": only the first " + TopicColumns.FIELDS_MAX + " fields are columns");

@@ -3,6 +3,8 @@ package moldau.cli.sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import moldau.cli.sql.TopicColumns.Column;
@@ -24,6 +26,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     private final List<Slice> slices;
     private final Function<List<Column>, RowMaker> makers;
     private final Queue<SliceReader> readers = new ConcurrentLinkedQueue<>();
+    private final Set<Column> used = ConcurrentHashMap.newKeySet();
     /// DuckDB keeps only the text of an exception.
     private volatile RuntimeException failure;
 
@@ -65,6 +68,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     public Worker localInit(DuckDBTableFunctionInitInfo info) {
         var worker = new Worker();
         for (int i = 0; i < info.getColumnCount(); i++) worker.wanted.add(columns.get((int) info.getColumnIndex(i)));
+        used.addAll(worker.wanted);
         return worker;
     }
 
@@ -92,9 +96,9 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
 
     private static void write(List<Object[]> rows, int column, ColumnType type, DuckDBWritableVector vector) {
         if (type.carrier == ColumnType.TEXT.carrier) {
-            var texts = new String[rows.size()];
-            for (int row = 0; row < texts.length; row++) texts[row] = (String) rows.get(row)[column];
-            vector.setStrings(0, texts);
+            var texts = new byte[rows.size()][];
+            for (int row = 0; row < texts.length; row++) texts[row] = (byte[]) rows.get(row)[column];
+            vector.setStringUtf8Batch(0, texts);
             return;
         }
         for (int row = 0; row < rows.size(); row++) {
@@ -118,6 +122,16 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
 
     long unstructured() {
         return readers.stream().mapToLong(SliceReader::unstructured).sum();
+    }
+
+    /// How many offsets were deleted before the scan came to them.
+    long deleted() {
+        return readers.stream().mapToLong(SliceReader::deleted).sum();
+    }
+
+    /// The columns that DuckDB has asked for.
+    Set<Column> used() {
+        return used;
     }
 
     @Override

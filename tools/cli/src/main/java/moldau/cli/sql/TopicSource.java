@@ -71,7 +71,7 @@ final class TopicSource {
     }
 
     synchronized Consumer consumer(Shape<?> shape, int recordsMax) {
-        return cluster.consumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest",
+        return cluster.consumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none",
                 "enable.auto.commit", "false", "max.poll.records", Integer.toString(recordsMax)), shape);
     }
 

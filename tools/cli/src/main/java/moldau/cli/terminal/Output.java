@@ -27,7 +27,7 @@ public final class Output extends OutputStream {
 
     /// For commands that wait for something to print: ends this process if nobody would read it.
     public static void endIfUnread() {
-        if (isUsed && OutputReader.isGone()) Runtime.getRuntime().halt(READER_GONE);
+        if (isUsed && OutputReader.isGone()) ProcessEnd.with(READER_GONE);
     }
 
     /// This process is a node, which nobody needs to read.
@@ -51,13 +51,13 @@ public final class Output extends OutputStream {
 
     private static void end(IOException why) {
         String message = String.valueOf(why.getMessage());
-        if (message.contains("Broken pipe")) Runtime.getRuntime().halt(READER_GONE);
+        if (message.contains("Broken pipe")) ProcessEnd.with(READER_GONE);
         Failure failure = Failure.of(Exit.FAILED, "M-2030 OUTPUT_FAILED", "the output cannot be written: " + message);
         try (var err = new FileOutputStream(FileDescriptor.err)) {
             err.write((failure.text() + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             // Then the exit code alone tells it.
         }
-        Runtime.getRuntime().halt(Exit.FAILED);
+        ProcessEnd.with(Exit.FAILED);
     }
 }

@@ -1,0 +1,252 @@
+package moldau.cli.sql;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.cli.sql.TopicColumns.Column;
+import moldau.registry.record.TimeText;
+
+/// The fast path of [FieldReader]: takes the wanted fields out of ordinary JSON objects, without a parser for each.
+///
+/// It gives up on whatever is unusual or wrong, such as an escape in a wanted text or a value that does not fit its
+/// column. Jackson then reads the record, so only Jackson decides what is malformed. For one thread.
+final class FieldScanner {
+    /// What the methods that return the position behind something return when they give up.
+    private static final int UNUSUAL = -1;
+    private static final int UNWANTED = -1;
+    /// These limits are below Jackson's.
+    private static final int DEPTH_MAX = 32;
+    private static final int NAME_BYTES_MAX = 256;
+    private static final int NUMBER_BYTES_MAX = 64;
+    /// So many digits always fit into a `long`.
+    private static final int LONG_DIGITS_MAX = 18;
+    /// So many digits and each of these powers are exact as a `double`, so their quotient is correctly rounded.
+    private static final int DOUBLE_DIGITS_MAX = 15;
+    private static final double[] POWERS_OF_TEN =
+            {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
+    private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
+    private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
+    private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+    /// @param lead the bytes between the brace or comma before a field and its value
+    /// @param position of the field's cell, or [#UNWANTED]
+    private record Member(byte[] lead, int position) {}
+
+    private final ColumnType[] types;
+    private final Map<String, Integer> positions;
+    private final Set<String> expected;
+    /// The fields of the previous record. Most records have the same ones in the same order, and need no look-up.
+    private final Member[] members = new Member[TopicColumns.FIELDS_MAX];
+
+    /// @param positions the position in `wanted`, by field name
+    /// @param expected the fields that have a column; null if other fields do not matter
+    FieldScanner(List<Column> wanted, Map<String, Integer> positions, Set<String> expected) {
+        this.types = wanted.stream().map(Column::type).toArray(ColumnType[]::new);
+        this.positions = positions;
+        this.expected = expected;
+    }
+
+    /// @return false if it has given up; some cells may then be filled
+    boolean scan(byte[] json, int from, int end, Object[] cells) {
+        if (from == end || json[from] != '{') return false;
+        int missing = positions.size();
+        for (int index = 0, at = from + 1; index < members.length; index++, at++) {
+            Member member = members[index];
+            if (member == null || !isAt(member.lead, json, at, end)) {
+                member = members[index] = member(json, at, end);
+                if (member == null) return false;
+            }
+            int start = spaceEnd(json, at + member.lead.length, end);
+            int stop = valueEnd(json, start, end, 0);
+            if (stop == UNUSUAL) return false;
+            at = spaceEnd(json, stop, end);
+            if (at == end || json[at] != ',' && json[at] != '}') return false;
+            if (member.position != UNWANTED && cells[member.position] == null && json[start] != 'n') {
+                Object cell = cell(types[member.position], json, start, stop);
+                if (cell == null) return false;
+                cells[member.position] = cell;
+                if (--missing == 0 && expected == null) return true;
+            }
+            if (json[at] == '}') return true;
+        }
+        return false;
+    }
+
+    private Member member(byte[] json, int from, int end) {
+        int start = spaceEnd(json, from, end);
+        int stop = nameEnd(json, start, end);
+        int colon = stop == UNUSUAL ? end : spaceEnd(json, stop, end);
+        if (colon == end || json[colon] != ':') return null;
+        String name = new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8);
+        if (expected != null && !expected.contains(name)) return null;
+        return new Member(Arrays.copyOfRange(json, from, colon + 1), positions.getOrDefault(name, UNWANTED));
+    }
+
+    /// @return null to give up
+    private static Object cell(ColumnType type, byte[] json, int start, int stop) {
+        byte first = json[start];
+        if (first == '"') {
+            if (hasEscape(json, start, stop)) return null;
+            return switch (type) {
+                case TEXT -> Arrays.copyOfRange(json, start + 1, stop - 1);
+                case DATE, TIME -> time(type, new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8));
+                default -> null;
+            };
+        }
+        if (first == 't' || first == 'f') return type == ColumnType.BOOLEAN ? first == 't' : null;
+        boolean isNumeric = type == ColumnType.INTEGER || type == ColumnType.REAL;
+        return isNumeric && first != '{' && first != '[' ? number(type, json, start, stop) : null;
+    }
+
+    private static Long time(ColumnType type, String text) {
+        Instant time = TimeText.parse(text);
+        return time == null || type == ColumnType.DATE && !TimeText.isDate(text) ? null : ColumnType.micros(time);
+    }
+
+    private static Object number(ColumnType type, byte[] json, int start, int stop) {
+        boolean isNegative = json[start] == '-';
+        long digits = 0;
+        int count = 0;
+        int decimals = 0;
+        boolean hasExponent = false;
+        for (int at = isNegative ? start + 1 : start; at < stop && !hasExponent; at++) {
+            if (json[at] == '.') {
+                decimals = stop - at - 1;
+            } else if (isDigit(json[at])) {
+                digits = digits * 10 + json[at] - '0';
+                count++;
+            } else {
+                hasExponent = true;
+            }
+        }
+        if (decimals == 0 && !hasExponent) {
+            if (count > LONG_DIGITS_MAX || isNegative && digits == 0) return null;
+            if (type == ColumnType.INTEGER) return isNegative ? -digits : digits;
+        }
+        if (type == ColumnType.INTEGER) return null;
+        if (hasExponent || count > DOUBLE_DIGITS_MAX) {
+            return Double.parseDouble(new String(json, start, stop - start, StandardCharsets.ISO_8859_1));
+        }
+        double size = digits / POWERS_OF_TEN[decimals];
+        return isNegative ? -size : size;
+    }
+
+    private static int valueEnd(byte[] json, int at, int end, int depth) {
+        if (at == end) return UNUSUAL;
+        return switch (json[at]) {
+            case '"' -> textEnd(json, at, end);
+            case '{', '[' -> depth == DEPTH_MAX ? UNUSUAL : structureEnd(json, at, end, depth + 1);
+            case 't' -> isAt(TRUE, json, at, end) ? at + TRUE.length : UNUSUAL;
+            case 'f' -> isAt(FALSE, json, at, end) ? at + FALSE.length : UNUSUAL;
+            case 'n' -> isAt(NULL, json, at, end) ? at + NULL.length : UNUSUAL;
+            default -> numberEnd(json, at, end);
+        };
+    }
+
+    private static int structureEnd(byte[] json, int start, int end, int depth) {
+        boolean isObject = json[start] == '{';
+        int closing = isObject ? '}' : ']';
+        int at = spaceEnd(json, start + 1, end);
+        if (at < end && json[at] == closing) return at + 1;
+        while (true) {
+            if (isObject) {
+                at = nameEnd(json, at, end);
+                if (at == UNUSUAL || (at = spaceEnd(json, at, end)) == end || json[at] != ':') return UNUSUAL;
+                at = spaceEnd(json, at + 1, end);
+            }
+            at = valueEnd(json, at, end, depth);
+            if (at == UNUSUAL || (at = spaceEnd(json, at, end)) == end) return UNUSUAL;
+            if (json[at] != ',') return json[at] == closing ? at + 1 : UNUSUAL;
+            at = spaceEnd(json, at + 1, end);
+        }
+    }
+
+    private static int nameEnd(byte[] json, int start, int end) {
+        int stop = start < end && json[start] == '"' ? textEnd(json, start, end) : UNUSUAL;
+        return stop == UNUSUAL || stop - start > NAME_BYTES_MAX || hasEscape(json, start, stop) ? UNUSUAL : stop;
+    }
+
+    private static int textEnd(byte[] json, int start, int end) {
+        int at = start + 1;
+        while (at < end) {
+            byte next = json[at];
+            if (next == '"') return at + 1;
+            if (next >= ' ' && next != '\\') {
+                at++;
+                continue;
+            }
+            at = next == '\\' ? escapeEnd(json, at, end) : characterEnd(json, at, end);
+            if (at == UNUSUAL) break;
+        }
+        return UNUSUAL;
+    }
+
+    private static int escapeEnd(byte[] json, int start, int end) {
+        if (start + 1 < end && "\"\\/bfnrt".indexOf(json[start + 1]) >= 0) return start + 2;
+        if (end - start < 6 || json[start + 1] != 'u') return UNUSUAL;
+        for (int at = start + 2; at < start + 6; at++) {
+            if (!HexFormat.isHexDigit(json[at])) return UNUSUAL;
+        }
+        return start + 6;
+    }
+
+    /// Passes a character of several bytes, if it is well-formed UTF-8: in its shortest form, and not a surrogate.
+    private static int characterEnd(byte[] json, int start, int end) {
+        int first = json[start] & 0xff;
+        int stop = start + (first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2);
+        if (first < 0xc2 || first > 0xf4 || stop > end) return UNUSUAL;
+        int second = json[start + 1] & 0xff;
+        if (second < (first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80)) return UNUSUAL;
+        if (second > (first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf)) return UNUSUAL;
+        for (int at = start + 2; at < stop; at++) {
+            if ((json[at] & 0xc0) != 0x80) return UNUSUAL;
+        }
+        return stop;
+    }
+
+    private static int numberEnd(byte[] json, int start, int end) {
+        int first = json[start] == '-' ? start + 1 : start;
+        int at = digitsEnd(json, first, end);
+        if (at == UNUSUAL || json[first] == '0' && at > first + 1) return UNUSUAL;
+        if (at < end && json[at] == '.') at = digitsEnd(json, at + 1, end);
+        if (at != UNUSUAL && at + 1 < end && (json[at] == 'e' || json[at] == 'E')) {
+            at = digitsEnd(json, json[at + 1] == '+' || json[at + 1] == '-' ? at + 2 : at + 1, end);
+        }
+        return at - start > NUMBER_BYTES_MAX ? UNUSUAL : at;
+    }
+
+    private static int digitsEnd(byte[] json, int start, int end) {
+        int at = start;
+        while (at < end && isDigit(json[at])) at++;
+        return at == start ? UNUSUAL : at;
+    }
+
+    private static int spaceEnd(byte[] json, int start, int end) {
+        int at = start;
+        while (at < end && json[at] <= ' ' && isSpace(json[at])) at++;
+        return at;
+    }
+
+    private static boolean isSpace(byte each) {
+        return each == ' ' || each == '\n' || each == '\r' || each == '\t';
+    }
+
+    private static boolean isDigit(byte each) {
+        return each >= '0' && each <= '9';
+    }
+
+    private static boolean hasEscape(byte[] json, int start, int stop) {
+        for (int at = start; at < stop; at++) {
+            if (json[at] == '\\') return true;
+        }
+        return false;
+    }
+
+    private static boolean isAt(byte[] word, byte[] json, int at, int end) {
+        return word.length <= end - at && Arrays.equals(word, 0, word.length, json, at, at + word.length);
+    }
+}
