@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Programs on the registry clients of others, each with a class path of its own, for RegistryClientsTest:
-     mvn -f tests/system/src/test/serializers -Papicurio2 compile -->
+<!-- Programs on the registry and REST proxy clients of others, each with a class path of its own, for
+     RegistryClientsTest: mvn -f tests/system/src/test/serializers -Papicurio2 compile -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -63,6 +63,14 @@
       <properties><client>confluent</client><program>confluent</program></properties>
       <dependencies>
         <dependency><groupId>org.apache.flink</groupId><artifactId>flink-sql-avro-confluent-registry</artifactId><version>1.20.0</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- RADAR-base's client of the REST proxy's API v2. -->
+      <id>radar</id>
+      <properties><client>radar</client><program>radar</program></properties>
+      <dependencies>
+        <dependency><groupId>org.radarbase</groupId><artifactId>radar-commons</artifactId><version>0.15.0</version></dependency>
       </dependencies>
     </profile>
   </profiles>

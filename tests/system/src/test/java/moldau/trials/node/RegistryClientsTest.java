@@ -42,15 +42,17 @@ class RegistryClientsTest {
 
     private static Server server;
     private static String address;
+    private static String proxy;
     private static RegistryClient registry;
 
     @BeforeAll
     static void start() {
         address = "http://127.0.0.1:" + FreePort.next();
+        proxy = "http://127.0.0.1:" + FreePort.next();
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", home.resolve("data").toString(), "moldau.http.listeners", "http://127.0.0.1:0",
                 "moldau.registry.listeners", address, "moldau.durability", "replicated",
-                "moldau.loops", "" + NodeLoops.COUNT));
+                "moldau.rest.listeners", proxy, "moldau.loops", "" + NodeLoops.COUNT));
         registry = new RegistryClient(new RemoteRegistry(address));
     }
 
@@ -103,6 +105,21 @@ class RegistryClientsTest {
     void confluentsClientFindsItsApi() throws Exception {
         assertEquals(List.of("true", "true", "true 1", "409 40901", "NONE NONE", "[1, 2] 2 1 [visits]",
                 "IMPORT 77 77", "[1, 2] [1, 2]"), tour("confluent", "ConfluentTour", address, "visits"));
+    }
+
+    @Test
+    void radarsClientWritesThroughVersion2OfTheRestProxy() throws Exception {
+        createStrict("pulses");
+        assertEquals(List.of("HEAD null 200", "connected true",
+                "POST application/vnd.kafka.avro.v2+json; charset=utf-8 200"),
+                tour("radar", "RadarTour", address, proxy, "pulses"));
+        try (var page = URI.create(proxy + "/topics/pulses/records?timeout=30000").toURL().openStream()) {
+            String shown = new String(page.readAllBytes()).replace('"', '\'');
+            for (String each : List.of("'key':{'id':'watch'}", "'value':{'rate':60,'note':null}",
+                    "'value':{'rate':150,'note':'runs'}")) {
+                assertTrue(shown.contains(each), shown);
+            }
+        }
     }
 
     @Test
