@@ -1,0 +1,59 @@
+package moldau.cli.sql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.sql.TopicSource.Slice;
+import moldau.cli.terminal.Failure;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.server.Server;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A log changes between the moment when a query notes its offsets and the moment when it reads them.
+@Timeout(120)
+class SliceReaderTest {
+    private static final TopicPartition LOG = new TopicPartition("log", 0);
+
+    private static SliceReader reader(ClusterClients cluster, long from, long to) {
+        var fields = new FieldReader(new TopicColumns(), List.of(), null);
+        return new SliceReader(new TopicSource(cluster, null),
+                new RowMaker(List.of(), fields, new ScanBounds.Range(), null),
+                new ArrayDeque<>(List.of(new Slice(LOG, from, to))));
+    }
+
+    @Test
+    void aDeletedBeginningIsCountedAndALostEndIsAnError(@TempDir Path directory) {
+        try (Server server = Server.startDevelopment(Map.of("listeners",
+                        "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "log.dirs", directory.toString(),
+                        "moldau.http.listeners", "", "moldau.durability", "replicated"));
+                var cluster = new ClusterClients(server.bootstrapServers(), Map.of());
+                Producer producer = cluster.producer(Map.of())) {
+            cluster.admin().createTopic(new Admin.NewTopic(LOG.topic(), 1, (short) 1, Map.of()), false);
+            for (int i = 0; i < 10; i++) producer.send(Event.of(LOG.topic(), null, new byte[1]));
+            producer.flush();
+            cluster.admin().deleteRecords(Map.of(LOG, 4L));
+
+            for (long[] each : new long[][] {{10, 6, 4}, {3, 0, 3}}) {
+                try (SliceReader reader = reader(cluster, 0, each[0])) {
+                    long rows = 0;
+                    for (int more; (more = reader.next().size()) > 0; ) rows += more;
+                    assertEquals(List.of(each[1], each[2]), List.of(rows, reader.deleted()));
+                }
+            }
+            try (SliceReader reader = reader(cluster, 15, 20)) {
+                assertTrue(assertThrows(Failure.class, reader::next).getMessage().contains("log-0 was truncated"));
+            }
+        }
+    }
+}
