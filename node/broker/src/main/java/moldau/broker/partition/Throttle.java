@@ -14,28 +14,47 @@ public final class Throttle {
     /// No limit.
     public static final long NONE = Long.MAX_VALUE;
 
+    /// A paced throttle saves up no more than this, because what it has saved is copied in one burst.
+    private static final double PACED_CREDIT_SECONDS = 0.25;
+    /// A paced copy asks for at least this much time's worth of bytes at once.
+    private static final long PACE_MS = 10;
+    /// After this long, a copy that is held back looks again, because the limit may have changed.
+    private static final long PAUSE_MS_MAX = 100;
+
     private final Clock clock;
     private final long sampleNanos;
     private final long[] bytes;
+    private final double creditSeconds;
     private long current;
     private long firstNanos = Long.MIN_VALUE;
     private volatile long perSecond = NONE;
-    /// Bytes that were let through and are not paid off yet, or a credit of at most one window.
+    /// Bytes that were let through and are not paid off yet, or a credit of at most `creditSeconds`.
     private Allowance allowance;
 
     /// @param samples `replication.quota.window.num`
     /// @param sampleSeconds `replication.quota.window.size.seconds`
     public Throttle(Clock clock, int samples, int sampleSeconds) {
+        this(clock, samples, sampleSeconds, (double) samples * sampleSeconds);
+    }
+
+    private Throttle(Clock clock, int samples, int sampleSeconds, double creditSeconds) {
         assert samples > 0 : samples;
         assert sampleSeconds > 0 : sampleSeconds;
         this.clock = clock;
         this.bytes = new long[samples];
         this.sampleNanos = sampleSeconds * 1_000_000_000L;
+        this.creditSeconds = creditSeconds;
+    }
+
+    /// A throttle for the side that decides when to copy. It lets bytes through in a steady stream of small portions.
+    /// The same bytes in bursts would occupy the event loops and the network for so long that producers notice.
+    public static Throttle paced(Clock clock, int samples, int sampleSeconds) {
+        return new Throttle(clock, samples, sampleSeconds, PACED_CREDIT_SECONDS);
     }
 
     /// @param perSecond bytes; [#NONE] for no limit
     public synchronized void limit(long perSecond) {
-        if (this.perSecond == NONE) allowance = Allowance.empty(perSecond, windowSeconds(), clock.nowNanos());
+        if (this.perSecond == NONE) allowance = Allowance.empty(perSecond, creditSeconds, clock.nowNanos());
         else allowance.limit(perSecond, clock.nowNanos());
         this.perSecond = perSecond;
     }
@@ -43,6 +62,22 @@ public final class Throttle {
     /// The most bytes worth asking for at once, for one partition. A batch that is larger still passes whole.
     public int portionBytes() {
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, perSecond * windowSeconds()));
+    }
+
+    /// The bytes that a paced copy asks for at once, for one partition. On a slow link the portions are larger, so
+    /// that a single partition still reaches the rate.
+    ///
+    /// @param roundTripMs how long the last portion took to arrive
+    public int pacedBytes(long roundTripMs) {
+        return (int) Math.max(1, Math.min(portionBytes(), perSecond / 1e3 * Math.max(PACE_MS, roundTripMs)));
+    }
+
+    /// How long a copy that is held back should wait before it asks again.
+    public synchronized long pauseMs() {
+        double debtMs = perSecond == NONE ? 0 : 1e3 * allowance.debtSeconds(clock.nowNanos());
+        if (debtMs > 0) return (long) Math.min(PAUSE_MS_MAX, Math.ceil(debtMs));
+        // Without a debt, it is the traffic of in-sync replicas that has used up the rate.
+        return PACE_MS;
     }
 
     /// Counts bytes that this throttle let through.

@@ -20,7 +20,7 @@ public record Throttles(Throttle leading, Throttle following, Throttle moving) {
     /// @param moving measured by `alter.log.dirs.replication.quota.window.*`
     public static Throttles of(Clock clock, int samples, int sampleSeconds, Throttle moving) {
         return new Throttles(
-                new Throttle(clock, samples, sampleSeconds), new Throttle(clock, samples, sampleSeconds), moving);
+                new Throttle(clock, samples, sampleSeconds), Throttle.paced(clock, samples, sampleSeconds), moving);
     }
 
     /// On any thread.

@@ -16,7 +16,6 @@ import moldau.state.cluster.PartitionImage;
 /// with something to do never waits for quiet ones. Lanes that are free together become one again.
 final class Fetcher {
     private static final int LANES = 3;
-    private static final long THROTTLED_PAUSE_MS = 100;
     /// The last free lane is kept for a partition that is being synced, but not for a disk that has stalled.
     private static final long SYNC_WAIT_MS_MAX = 50;
     private static final long NOT_KEPT = Long.MIN_VALUE;
@@ -82,7 +81,7 @@ final class Fetcher {
             if (each.mayBeAsked(nowMs)) {
                 each.isThrottled = isThrottled(each);
                 if (!each.isThrottled || !all.shard().throttles().following().isExceeded()) ready.add(each);
-                else resumesMs = Math.min(resumesMs, nowMs + THROTTLED_PAUSE_MS);
+                else resumesMs = Math.min(resumesMs, nowMs + all.shard().throttles().following().pauseMs());
             }
             else if (!each.following.mayFetch(nowMs)) {
                 resumesMs = Math.min(resumesMs, each.following.resumesMs());

@@ -17,6 +17,8 @@ final class Followed extends FetchSession.Member implements Copy {
     boolean isAsked;
     /// Whether the follower's throttle may hold it back, as of the latest request.
     boolean isThrottled;
+    /// How long the latest response with throttled records took.
+    long roundTripMs;
     final Hindrance hindrance = new Hindrance();
     final AnnouncedStart announced;
     /// As the leader last reported it; -1 before its first response.
@@ -50,8 +52,8 @@ final class Followed extends FetchSession.Member implements Copy {
 
     @Override
     protected boolean note(int unthrottledMax) {
-        int bytesMax = isThrottled
-                ? Math.min(unthrottledMax, partition.shard().throttles().following().portionBytes()) : unthrottledMax;
+        int bytesMax = !isThrottled ? unthrottledMax
+                : Math.min(unthrottledMax, partition.shard().throttles().following().pacedBytes(roundTripMs));
         Log log = partition.log();
         isAsked = true;
         boolean same = fetchOffset == log.endOffset() && startOffset == partition.confirmedStart()

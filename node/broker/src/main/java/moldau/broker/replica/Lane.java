@@ -33,6 +33,7 @@ final class Lane {
     private final Portion portion;
     private List<Followed> asked = List.of();
     private Link.Reply underWay;
+    private long askedMs;
     private final FetchSession<Followed> session = new FetchSession<>();
 
     Lane(Fetchers all, Fetcher fetcher) {
@@ -49,6 +50,7 @@ final class Lane {
     void ask(Endpoint at, List<Followed> ready) {
         assert !isBusy();
         asked = ready;
+        askedMs = all.shard().clock().nowMs();
         all.requests++;
         CopyRules rules = all.rules();
         FetchRequest request = FetchRequest.DEFAULT
@@ -157,6 +159,7 @@ final class Lane {
         }
         all.bytes += records.remaining();
         if (of.isThrottled) {
+            of.roundTripMs = all.shard().clock().nowMs() - askedMs;
             all.shard().throttles().following().charge(records.remaining());
         } else if (of.partition.isFollowingThrottled()) {
             all.shard().throttles().following().record(records.remaining());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import java.util.List;
 import moldau.base.Clock;
 import moldau.broker.config.ThrottledSet;
@@ -122,6 +123,30 @@ class ThrottleTest {
         assertEquals(Integer.MAX_VALUE, throttle.portionBytes());
         throttle.limit(10);
         assertEquals(110, throttle.portionBytes());
+    }
+
+    @Test
+    void aPacedCopyReachesTheRateWithoutBurstsWhateverTheRoundTrip() {
+        for (long roundTripMs : new long[] {1, 30, 200}) {
+            Throttle paced = Throttle.paced(clock, 11, 1);
+            paced.limit(5_000_000);
+            clock.nanos += 60 * SECOND;
+            var bySecond = new long[60];
+            for (long ms = 0; ms < 60_000;) {
+                long passedMs = paced.isExceeded() ? paced.pauseMs() : roundTripMs;
+                if (!paced.isExceeded()) {
+                    int bytes = paced.pacedBytes(roundTripMs);
+                    assertEquals(5_000 * Math.max(10, roundTripMs), bytes);
+                    paced.charge(bytes);
+                    bySecond[(int) (ms / 1_000)] += bytes;
+                }
+                ms += passedMs;
+                clock.nanos += passedMs * 1_000_000;
+            }
+
+            assertEquals(5e6, Arrays.stream(bySecond).average().orElseThrow(), 2e5);
+            assertTrue(Arrays.stream(bySecond).max().orElseThrow() <= 6_500_000, Arrays.toString(bySecond));
+        }
     }
 
     @Test
