@@ -160,7 +160,7 @@ final class BrokerSide {
                 needs.features(),
                 new TopicAutoCreation(refusedTopics.watching(needs.controller()), settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors))
+                mirrors, keptTopics::purgeableBytes))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {

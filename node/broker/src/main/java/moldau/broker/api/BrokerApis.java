@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Random;
 import moldau.base.settings.Settings;
@@ -37,7 +39,8 @@ public final class BrokerApis {
             int nodeId, String clusterId, Settings settings, Shards shards, List<Local> locals,
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
-            NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors) {
+            NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
+            ToLongFunction<LogDir> keptBytes) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -80,7 +83,7 @@ public final class BrokerApis {
         table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(
                 parts.nodeId(), parts.controller(), new Cordoning(parts.dirs())));
         table.put(Api.FIND_COORDINATOR, new FindCoordinator(shards, parts.autoCreation()));
-        table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs()));
+        table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs(), parts.keptBytes()));
         table.put(Api.ALTER_REPLICA_LOG_DIRS,
                 new AlterReplicaLogDirs(shards, parts.locals(), parts.dirs(), parts.places()));
         table.put(Api.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotas(shards));

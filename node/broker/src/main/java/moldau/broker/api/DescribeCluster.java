@@ -7,6 +7,7 @@ import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptHolders;
 import moldau.state.cluster.KeptTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
@@ -44,8 +45,11 @@ public final class DescribeCluster implements Handler {
     }
 
     private static List<DescribeClusterResponse.DeletedTopic> deletedTopics(ClusterImage image) {
-        return KeptTopics.all(image).stream().map(each -> new DescribeClusterResponse.DeletedTopic(
-                each.name(), each.id(), each.partitionCount(), each.deletedWallMs(), each.untilWallMs())).toList();
+        return KeptTopics.all(image).stream().map(each -> {
+            KeptHolders holders = KeptHolders.of(image, each);
+            return new DescribeClusterResponse.DeletedTopic(each.name(), each.id(), each.partitionCount(),
+                    each.deletedWallMs(), each.untilWallMs(), holders.all(), holders.sole());
+        }).toList();
     }
 
     /// The answer to who asked for nodes of another kind than this listener tells of.

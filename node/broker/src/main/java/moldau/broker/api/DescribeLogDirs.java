@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
@@ -28,10 +29,13 @@ final class DescribeLogDirs implements Handler {
 
     private final Shards shards;
     private final DataDirectories dirs;
+    private final ToLongFunction<LogDir> keptBytes;
 
-    DescribeLogDirs(Shards shards, DataDirectories dirs) {
+    /// @param keptBytes the size of the deleted topics that are purged when the disk of a directory fills
+    DescribeLogDirs(Shards shards, DataDirectories dirs, ToLongFunction<LogDir> keptBytes) {
         this.shards = shards;
         this.dirs = dirs;
+        this.keptBytes = keptBytes;
     }
 
     /// The size of one replica.
@@ -95,7 +99,8 @@ final class DescribeLogDirs implements Handler {
         if (version < 4) return result;
         try {
             Disk disk = dirs.find(dir).disk();
-            return result.withTotalBytes(disk.totalBytes()).withUsableBytes(disk.usableBytes());
+            return result.withTotalBytes(disk.totalBytes()).withUsableBytes(disk.usableBytes())
+                    .withKeptBytes(keptBytes.applyAsLong(dir));
         } catch (DiskFault _) {
             return result.withErrorCode(Errors.KAFKA_STORAGE_ERROR).withTopics(List.of());
         }

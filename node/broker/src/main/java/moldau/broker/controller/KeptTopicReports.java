@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import moldau.base.LogDir;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.partition.Component;
@@ -49,6 +50,7 @@ public final class KeptTopicReports implements Component {
     private final Set<KeptTopic> settled = new HashSet<>();
     private volatile int keptCount;
     private volatile long purgedCount;
+    private volatile boolean purgesForSpace;
     private boolean isBusy;
     private boolean isStopped;
 
@@ -81,6 +83,11 @@ public final class KeptTopicReports implements Component {
         to.count(PURGED, purgedCount);
     }
 
+    /// The bytes that deleted topics give up when the disk of a log directory fills. On any thread.
+    public long purgeableBytes(LogDir dir) {
+        return purgesForSpace ? logs.sizeBytes(dir) : 0;
+    }
+
     private void lookLater() {
         isBusy = keptCount > 0 && !isStopped;
         if (isBusy) shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::look);
@@ -94,6 +101,7 @@ public final class KeptTopicReports implements Component {
             return;
         }
         int percent = freePercent.getAsInt();
+        purgesForSpace = percent > 0;
         var reports = new ArrayList<KeptReport>();
         shard.work().run(null, () -> gather(image, epoch, percent, reports), shard.loop(), failure -> {
             if (failure != null) LOG.warn("Cannot look at the logs of deleted topics: {}", failure.toString());

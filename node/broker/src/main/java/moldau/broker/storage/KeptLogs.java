@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import moldau.base.Disk;
+import moldau.base.LogDir;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
@@ -296,5 +297,11 @@ public final class KeptLogs {
     /// The size of all kept logs, as far as [#inTheWay] has measured them.
     public long sizeBytes() {
         return entries.values().stream().mapToLong(each -> Math.max(0, each.bytes)).sum();
+    }
+
+    /// As [#sizeBytes()], for one log directory.
+    public long sizeBytes(LogDir dir) {
+        return entries.values().stream().filter(each -> each.directory.disk().dir().equals(dir))
+                .mapToLong(each -> Math.max(0, each.bytes)).sum();
     }
 }

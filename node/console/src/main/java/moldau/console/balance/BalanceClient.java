@@ -10,11 +10,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.net.Links;
+import moldau.console.balance.MoveOrders.Place;
 import moldau.console.plan.ClusterLayout;
 import moldau.console.plan.PlannedMove;
 import moldau.wire.Errors;
@@ -75,7 +77,8 @@ public final class BalanceClient {
                     return reassign(orders.cancel(), _ -> null, true);
                 })
                 .thenCompose(_ -> alter(orders.throttle()))
-                .thenCompose(refused -> start(throttled(orders.start(), refused, refusals), refusals))
+                .thenCompose(refused -> place(throttled(orders.start(), refused, refusals), orders.places(), refusals))
+                .thenCompose(placed -> start(placed, refusals))
                 .thenCompose(_ -> elect(orders.elect()));
         for (int broker : orders.unregister()) done = done.thenCompose(_ -> unregister(broker));
         return done.thenApply(_ -> refusals);
@@ -106,6 +109,55 @@ public final class BalanceClient {
             else refusals.moves.put(each.partition(), why);
         }
         return allowed;
+    }
+
+    /// Names the log directories of new replicas before their brokers create them, and returns the moves that may
+    /// start. A broker that does not respond holds up only its own moves.
+    private CompletableFuture<List<PlannedMove>> place(List<PlannedMove> moves, List<Place> places, Refusals refusals) {
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (var ofBroker : grouped(places, Place::broker).values()) {
+            done = done.thenCompose(_ -> alterDirectories(ofBroker)).handle((errors, failure) -> {
+                for (Place each : ofBroker) {
+                    short code = failure != null ? Errors.BROKER_NOT_AVAILABLE
+                            : errors.getOrDefault(each.partition(), Errors.NONE);
+                    // With this error, a broker says that it will use the directory once it gets the replica.
+                    if (code == Errors.NONE || code == Errors.REPLICA_NOT_AVAILABLE) continue;
+                    refusals.moves.put(each.partition(), new Refused(code,
+                            "log directory " + each.directory() + " of broker " + each.broker(), null));
+                }
+                return null;
+            });
+        }
+        return done.thenApply(_ ->
+                moves.stream().filter(each -> !refusals.moves.containsKey(each.partition())).toList());
+    }
+
+    /// Returns the error code of each partition.
+    ///
+    /// @param places all on one broker
+    private CompletableFuture<Map<TopicPartition, Short>> alterDirectories(List<Place> places) {
+        var directories = new ArrayList<AlterReplicaLogDirsRequest.Dir>();
+        grouped(places, Place::directory).forEach((directory, its) -> {
+            var topics = new ArrayList<AlterReplicaLogDirsRequest.Topic>();
+            byTopic(its.stream().map(Place::partition).toList()).forEach((topic, indexes) ->
+                    topics.add(new AlterReplicaLogDirsRequest.Topic(topic, indexes)));
+            directories.add(new AlterReplicaLogDirsRequest.Dir(directory, topics));
+        });
+        return links.ask(addresses.get(places.getFirst().broker()),
+                AlterReplicaLogDirsRequest.DEFAULT.withDirs(directories), Short.MAX_VALUE, TIMEOUT_MS)
+                .thenApply(answer -> {
+                    var errors = new TreeMap<TopicPartition, Short>();
+                    for (var topic : ((AlterReplicaLogDirsResponse) answer).results()) {
+                        for (var each : topic.partitions()) {
+                            errors.put(new TopicPartition(topic.topicName(), each.partitionIndex()), each.errorCode());
+                        }
+                    }
+                    return errors;
+                });
+    }
+
+    private static <K> Map<K, List<Place>> grouped(List<Place> places, Function<Place, K> key) {
+        return places.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()));
     }
 
     private CompletableFuture<Void> start(List<PlannedMove> moves, Refusals refusals) {
@@ -158,16 +210,10 @@ public final class BalanceClient {
 
     private CompletableFuture<Void> moveInside(PlannedMove move, Refusals refusals) {
         TopicPartition name = move.partition();
-        var request = AlterReplicaLogDirsRequest.DEFAULT.withDirs(List.of(new AlterReplicaLogDirsRequest.Dir(
-                move.inside().directory(),
-                List.of(new AlterReplicaLogDirsRequest.Topic(name.topic(), List.of(name.partition()))))));
-        return links.ask(addresses.get(move.inside().broker()), request).thenAccept(answer -> {
-            for (var topic : ((AlterReplicaLogDirsResponse) answer).results()) {
-                for (var each : topic.partitions()) {
-                    if (each.errorCode() == Errors.NONE) continue;
-                    refusals.moves.put(name, new Refused(each.errorCode(), name.toString(), null));
-                }
-            }
+        var place = new Place(name, move.inside().broker(), move.inside().directory());
+        return alterDirectories(List.of(place)).thenAccept(errors -> {
+            short code = errors.getOrDefault(name, Errors.NONE);
+            if (code != Errors.NONE) refusals.moves.put(name, new Refused(code, name.toString(), null));
         });
     }
 

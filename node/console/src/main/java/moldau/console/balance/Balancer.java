@@ -292,7 +292,7 @@ public final class Balancer {
         private void addFullDisks(List<String> problems) {
             List<Integer> full = layout.brokers().values().stream().filter(broker -> broker.disks().stream().anyMatch(
                     each -> each.totalBytes() > 0
-                            && 100.0 * each.freeBytes() / each.totalBytes() < 100 - policy.diskPercent()))
+                            && 100.0 * each.usedBytes() / each.totalBytes() > policy.diskPercent()))
                     .map(ClusterLayout.Broker::id).toList();
             if (full.isEmpty() || layout.sharesOneDisk()) return;
             problems.add("Brokers " + full + " have a disk that is more than " + policy.diskPercent()

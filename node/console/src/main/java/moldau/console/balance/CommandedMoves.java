@@ -19,6 +19,7 @@ import moldau.console.plan.BalancePolicy;
 import moldau.console.plan.ClusterLayout;
 import moldau.console.plan.Planner;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
 
@@ -32,6 +33,8 @@ public final class CommandedMoves {
     private static final long PATIENCE_MS = 60_000;
     private static final long PAUSE_MS_LEAST = 50;
     private static final long PAUSE_MS_USUAL = 1_000;
+    /// The source `DYNAMIC_BROKER_CONFIG` of DescribeConfigs.
+    private static final byte SET_FOR_BROKER = 2;
 
     private final Admin admin;
     private final Links links;
@@ -189,14 +192,39 @@ public final class CommandedMoves {
         if (!configured().drained().isEmpty()) setForAll(BalancePolicy.DRAINED, null);
     }
 
-    /// Begins or calls off the removal of a broker. During the removal, the broker is cordoned, so that new topics
-    /// avoid it.
-    public void setRemoving(int broker, boolean isRemoving) {
-        list(BalancePolicy.REMOVED, configured().removed(), broker, isRemoving);
-        if (!(layout.brokers().get(broker) instanceof ClusterLayout.Broker it) || it.isAway()) return;
+    /// Begins the removal of a broker. During the removal, the broker is cordoned, so that new topics avoid it.
+    ///
+    /// @return what calls the removal off. It restores both settings, so that an operator's own cordon stays.
+    public Runnable beginRemoval(int broker) {
+        boolean wasListed = configured().removed().contains(broker);
+        list(BalancePolicy.REMOVED, configured().removed(), broker, true);
+        Runnable restoreCordon = cordon(broker);
+        return () -> {
+            survey();
+            list(BalancePolicy.REMOVED, configured().removed(), broker, wasListed);
+            restoreCordon.run();
+        };
+    }
+
+    /// Returns what restores the cordon that the broker had.
+    private Runnable cordon(int broker) {
+        if (!(layout.brokers().get(broker) instanceof ClusterLayout.Broker it) || it.isAway()) return () -> { };
+        try {
+            String before = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(BrokerRemovals.CORDONED))
+                    .stream().filter(each -> each.configSource() == SET_FOR_BROKER).findFirst()
+                    .map(DescribeConfigsResponse.Config::value).orElse(null);
+            setCordon(broker, "*");
+            return () -> setCordon(broker, before);
+        } catch (Refused | Unreachable e) {
+            warn("could not read " + BrokerRemovals.CORDONED + " of broker " + broker, e);
+            return () -> { };
+        }
+    }
+
+    /// @param directories null to remove the setting
+    private void setCordon(int broker, String directories) {
         var resources = new ArrayList<IncrementalAlterConfigsRequest.Resource>();
-        MoveOrders.set(resources, Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED,
-                isRemoving ? "*" : null);
+        MoveOrders.set(resources, Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED, directories);
         try {
             var answer = (IncrementalAlterConfigsResponse) links.await(
                     links.ask(links.broker(broker), IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)));

@@ -153,7 +153,7 @@ final class LayoutSurvey {
                 }
             }
             found.add(new Disk(directory.logDir(), directory.totalBytes(), directory.usableBytes(),
-                    directory.isCordoned(), directory.errorCode() != Errors.NONE));
+                    directory.keptBytes(), directory.isCordoned(), directory.errorCode() != Errors.NONE));
         }
         futures.forEach((name, disk) -> stored.getOrDefault(name, new ArrayList<>()).replaceAll(
                 each -> each.broker() == broker ? new Stored(broker, each.disk(), each.bytes(), disk) : each));

@@ -228,8 +228,11 @@ public final class MoveRunner {
     private void start(
             ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic, MoveOrders orders) {
         if (waiting.isEmpty()) return;
-        Planner check = (isCommand ? Planner.forCommand(layout, policy, traffic)
-                : Planner.forBalancer(layout, policy, traffic)).without(started.keySet());
+        Planner check = isCommand ? Planner.forCommand(layout, policy, traffic)
+                : Planner.forBalancer(layout, policy, traffic);
+        // A move that has started needs its disk space also while the survey does not show it yet.
+        for (Started each : started.values()) if (each.failure == null) check.admit(each.move);
+        check.without(started.keySet());
         var busy = new HashMap<Integer, Integer>();
         for (Started each : started.values()) occupy(each.move, layout, busy);
         int capacity = policy.movesPerBroker() * SMALL_PER_MOVE;
@@ -245,6 +248,8 @@ public final class MoveRunner {
             } else {
                 started.put(each.partition(), new Started(each));
                 orders.start().add(each);
+                check.directories(each).forEach((broker, directory) ->
+                        orders.places().add(new MoveOrders.Place(each.partition(), broker, directory)));
                 occupy(each, layout, busy);
                 if (each.copies() > 0) continue;
                 orders.elect().add(each.partition());

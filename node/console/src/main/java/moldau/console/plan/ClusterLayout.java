@@ -47,8 +47,15 @@ public record ClusterLayout(
     /// A log directory.
     ///
     /// @param totalBytes [#UNKNOWN] if the broker does not report it, as is `freeBytes`
-    public record Disk(String path, long totalBytes, long freeBytes, boolean isCordoned, boolean isOffline) {
+    /// @param keptBytes the size of the deleted topics that the broker purges when the disk fills up
+    public record Disk(
+            String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
         private static final long RESERVE_BYTES_MAX = 1_000_000_000;
+
+        /// The bytes that count against the disk limit.
+        public long usedBytes() {
+            return Math.max(0, totalBytes - freeBytes - keptBytes);
+        }
 
         /// Whether writes fail, or are about to.
         public boolean isFull() {

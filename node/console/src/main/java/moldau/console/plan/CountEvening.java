@@ -166,7 +166,7 @@ abstract sealed class CountEvening {
 
         @Override
         boolean accepts(DraftPartition partition, int slot, DraftBroker target) {
-            return partition.keepsRacks(slot, target) && draft.accepts(target, partition, use);
+            return partition.keepsRacks(slot, target) && draft.acceptsForEvening(target, partition, use);
         }
 
         @Override

@@ -25,8 +25,11 @@ final class DraftBroker {
     final long[] leaving;
     final int[] held;
     private final Disk[] disks;
+    private final double diskComfort;
 
-    DraftBroker(ClusterLayout.Broker source, int index, int rack) {
+    /// @param diskComfort see [BalancePolicy#diskComfort]
+    DraftBroker(ClusterLayout.Broker source, int index, int rack, double diskComfort) {
+        this.diskComfort = diskComfort;
         this.source = source;
         this.id = source.id();
         this.index = index;
@@ -34,7 +37,7 @@ final class DraftBroker {
         this.isAssignable = source.isAssignable();
         List<Disk> known = source.disks();
         this.disks = known.isEmpty() ? new Disk[] {new Disk("", ClusterLayout.UNKNOWN, ClusterLayout.UNKNOWN,
-                false, false)} : known.toArray(Disk[]::new);
+                0, false, false)} : known.toArray(Disk[]::new);
         this.arriving = new long[disks.length];
         this.leaving = new long[disks.length];
         this.held = new int[disks.length];
@@ -43,7 +46,7 @@ final class DraftBroker {
 
     /// Whether the broker is running and has a disk for new replicas.
     boolean isOpen() {
-        return source.presence() == ClusterLayout.Presence.UP && nextDisk() >= 0;
+        return source.presence() == ClusterLayout.Presence.UP && diskFor(0) >= 0;
     }
 
     int diskCount() {
@@ -58,12 +61,23 @@ final class DraftBroker {
         return !disks[disk].isCordoned() && !disks[disk].isOffline();
     }
 
-    /// The disk on which the broker will create its next replica, or -1. Moldau and Apache Kafka both choose the log
-    /// directory with the fewest replicas.
-    int nextDisk() {
-        int next = -1;
-        for (int i = 0; i < disks.length; i++) if (isUsable(i) && (next < 0 || held[i] < held[next])) next = i;
-        return next;
+    /// The disk for a new replica of this size, or -1. Of the disks with room to spare, it is the one with the fewest
+    /// replicas. If no disk has room to spare, it is the emptiest one.
+    int diskFor(long bytes) {
+        int best = -1;
+        for (int i = 0; i < disks.length; i++) if (isUsable(i) && (best < 0 || isBetter(i, best, bytes))) best = i;
+        return best;
+    }
+
+    private boolean isBetter(int disk, int other, long bytes) {
+        boolean isRoomy = hasRoomBesideKept(disk, bytes, diskComfort);
+        if (isRoomy != hasRoomBesideKept(other, bytes, diskComfort)) return isRoomy;
+        return isRoomy ? held[disk] < held[other] : peakUse(disk, bytes) < peakUse(other, bytes);
+    }
+
+    /// Whether a disk stays within the share `use` while it also keeps its deleted topics.
+    boolean hasRoomBesideKept(int disk, long more, double use) {
+        return peakUse(disk, more + disks[disk].keptBytes()) <= use;
     }
 
     /// The share of a disk that is in use if `more` bytes arrive too, or 0 if the size of the disk is not known.
@@ -71,7 +85,7 @@ final class DraftBroker {
     double peakUse(int disk, long more) {
         Disk it = disks[disk];
         if (it.totalBytes() <= 0) return 0;
-        return (double) (it.totalBytes() - it.freeBytes() + arriving[disk] + more) / it.totalBytes();
+        return (double) (it.usedBytes() + arriving[disk] + more) / it.totalBytes();
     }
 
     /// The share of a disk that is in use when all moves have ended.

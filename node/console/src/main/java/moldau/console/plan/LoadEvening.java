@@ -182,7 +182,8 @@ final class LoadEvening {
         for (int i = 0; i < Math.min(size, EXAMINED_MAX) && count < CHOICES_MAX; i++) {
             source.cursor = (source.cursor + 1) % size;
             DraftPartition each = source.movable.get(source.cursor);
-            if (each.keepsRacks(each.slotOf(source.broker), target.broker) && draft.accepts(target.broker, each, use)) {
+            if (each.keepsRacks(each.slotOf(source.broker), target.broker)
+                    && draft.acceptsForEvening(target.broker, each, use)) {
                 found[count++] = source.cursor;
             }
         }

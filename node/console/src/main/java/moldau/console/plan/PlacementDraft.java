@@ -35,7 +35,7 @@ final class PlacementDraft {
         for (ClusterLayout.Broker each : layout.brokers().values()) {
             int rack = each.presence() == ClusterLayout.Presence.UNREGISTERED ? -1 - brokers.size()
                     : racks.computeIfAbsent(each.rack() == null ? "" : each.rack(), _ -> racks.size());
-            var broker = new DraftBroker(each, brokers.size(), rack);
+            var broker = new DraftBroker(each, brokers.size(), rack, policy.diskComfort());
             broker.takesReplicas &= !policy.drained().contains(each.id()) && !policy.removed().contains(each.id());
             brokers.add(broker);
             byId.put(each.id(), broker);
@@ -55,7 +55,7 @@ final class PlacementDraft {
             DraftBroker broker = byId.get(ids.get(i));
             Stored stored = source.storedOn(broker.id);
             partition.brokers[i] = broker;
-            partition.disks[i] = stored == null ? Math.max(0, broker.nextDisk()) : stored.disk();
+            partition.disks[i] = stored == null ? Math.max(0, broker.diskFor(partition.bytes)) : stored.disk();
             count(partition, i, 1);
             isHealthy &= broker.isAssignable && broker.source.presence() == ClusterLayout.Presence.UP;
         }
@@ -72,7 +72,11 @@ final class PlacementDraft {
         for (int i = 0; source.reassigning() != null && i < partition.brokers.length; i++) {
             DraftBroker broker = partition.brokers[i];
             if (source.reassigning().from().contains(broker.id)) continue;
-            broker.arriving[partition.disks[i]] += source.bytesMissingOn(broker.id);
+            // Until the broker reports the new replica, it may be on any of its disks.
+            boolean isPlaced = source.storedOn(broker.id) != null;
+            for (int disk = 0; disk < broker.diskCount(); disk++) {
+                if (!isPlaced || disk == partition.disks[i]) broker.arriving[disk] += source.bytesMissingOn(broker.id);
+            }
         }
         for (Stored each : source.stored()) {
             DraftBroker broker = byId.get(each.broker());
@@ -126,7 +130,13 @@ final class PlacementDraft {
         double most = layout.sharesOneDisk() ? 1 : use;
         Stored stored = original(target, partition);
         return stored != null ? target.peakUse(stored.disk(), 0) <= most
-                : target.peakUse(target.nextDisk(), partition.bytes) <= most;
+                : target.peakUse(target.diskFor(partition.bytes), partition.bytes) <= most;
+    }
+
+    /// As [#accepts], for a move that can wait. Such a move is no reason to purge a deleted topic early.
+    boolean acceptsForEvening(DraftBroker target, DraftPartition partition, double use) {
+        return accepts(target, partition, use) && (layout.sharesOneDisk() || original(target, partition) != null
+                || target.hasRoomBesideKept(target.diskFor(partition.bytes), partition.bytes, use));
     }
 
     /// The replica that the broker has before the plan, or null.
@@ -206,7 +216,7 @@ final class PlacementDraft {
 
     private void enter(DraftPartition partition, int slot, DraftBroker broker) {
         Stored stored = original(broker, partition);
-        int disk = stored != null ? stored.disk() : Math.max(0, broker.nextDisk());
+        int disk = stored != null ? stored.disk() : Math.max(0, broker.diskFor(partition.bytes));
         partition.brokers[slot] = broker;
         partition.disks[slot] = disk;
         count(partition, slot, 1);

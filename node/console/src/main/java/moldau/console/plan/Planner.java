@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import moldau.client.TopicPartition;
 
@@ -176,6 +177,19 @@ public final class Planner {
         draft.place(partition, move.to());
         partition.fix();
         return true;
+    }
+
+    /// The log directories in which [#admit] has reserved space for the new replicas of a move, by broker. Brokers
+    /// with a single directory are left out.
+    public Map<Integer, String> directories(PlannedMove move) {
+        DraftPartition partition = draft.partition(move.partition());
+        var directories = new TreeMap<Integer, String>();
+        for (int id : move.adding()) {
+            DraftBroker broker = draft.broker(id);
+            int disk = partition.disks[partition.slotOf(broker)];
+            if (broker.diskCount() > 1 && broker.isUsable(disk)) directories.put(id, broker.disk(disk).path());
+        }
+        return directories;
     }
 
     private boolean admitInside(DraftPartition partition, PlannedMove.Inside inside) {

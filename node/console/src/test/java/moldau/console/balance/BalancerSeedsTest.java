@@ -45,6 +45,12 @@ class BalancerSeedsTest {
                 MoveReason.BYTES, MoveReason.TRAFFIC, MoveReason.REPLICAS, MoveReason.LEADERS), reasons.keySet());
     }
 
+    /// Here a broker with two disks gives a replica away and gets another one in the same step.
+    @Test
+    void aReplicaThatLeavesDoesNotSendANewOneToAFullDisk() {
+        new Run(5_143).run();
+    }
+
     private static final class Run {
         final BalancedModel model = new BalancedModel();
         final ModelCluster cluster = model.cluster;

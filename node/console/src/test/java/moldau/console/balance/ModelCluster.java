@@ -71,6 +71,8 @@ final class ModelCluster {
     final TreeMap<TopicPartition, Part> parts = new TreeMap<>();
     /// The settings of each topic, and under the empty name those of all brokers.
     final Map<String, Map<String, String>> settings = new HashMap<>();
+    /// The disks that AlterReplicaLogDirs has named for replicas that do not exist yet, by partition and broker.
+    private final Map<List<Object>, Integer> wishes = new HashMap<>();
     long nowMs;
 
     Node addNode(String rack, long diskBytes, int disks) {
@@ -102,6 +104,7 @@ final class ModelCluster {
         for (Part each : parts.values()) if (each.copies.get(node) instanceof Copy it) held[it.disk]++;
         var copy = new Copy();
         for (int i = 0; i < held.length; i++) if (held[i] < held[copy.disk]) copy.disk = i;
+        if (wishes.remove(List.of(part.name, node)) instanceof Integer wished) copy.disk = wished;
         part.copies.put(node, copy);
         return copy;
     }
@@ -198,6 +201,9 @@ final class ModelCluster {
         if (steps > 0) orders.tidy().forEach(this::alter);
         if (steps > 1) orders.cancel().forEach(each -> cancel(parts.get(each)));
         if (steps > 2) orders.throttle().forEach(this::alter);
+        for (MoveOrders.Place each : steps > 2 ? orders.places() : List.<MoveOrders.Place>of()) {
+            wishes.put(List.of(each.partition(), each.broker()), Integer.parseInt(each.directory()));
+        }
         if (steps > 3) orders.start().forEach(this::start);
         if (steps <= 4) return;
         for (TopicPartition each : orders.elect()) {
@@ -233,7 +239,7 @@ final class ModelCluster {
             var disks = new ArrayList<ClusterLayout.Disk>();
             for (int i = 0; node.isUp && i < node.otherBytes.length; i++) {
                 disks.add(new ClusterLayout.Disk(Integer.toString(i), node.diskBytes,
-                        Math.max(0, node.diskBytes - used(node.id, i)), false, false));
+                        Math.max(0, node.diskBytes - used(node.id, i)), 0, false, false));
             }
             brokers.put(node.id, new ClusterLayout.Broker(node.id, node.rack,
                     node.isUp ? Presence.UP : Presence.FENCED, true, disks));

@@ -29,7 +29,7 @@ final class Layouts {
         var layouts = new Layouts();
         for (int id = 1; id <= racks.length; id++) {
             layouts.brokers.put(id, new Broker(id, racks[id - 1], Presence.UP, true,
-                    List.of(new Disk("/data", 100_000 * GB, 100_000 * GB, false, false))));
+                    List.of(new Disk("/data", 100_000 * GB, 100_000 * GB, 0, false, false))));
         }
         return layouts;
     }
@@ -40,7 +40,12 @@ final class Layouts {
 
     /// A disk of 100 GB.
     static Disk disk(String path, double usedPercent) {
-        return new Disk(path, 100 * GB, (long) ((100 - usedPercent) * GB), false, false);
+        return disk(path, usedPercent, 0);
+    }
+
+    /// @param keptPercent the part of `usedPercent` that belongs to deleted topics
+    static Disk disk(String path, double usedPercent, int keptPercent) {
+        return new Disk(path, 100 * GB, (long) ((100 - usedPercent) * GB), keptPercent * GB, false, false);
     }
 
     Layouts disks(int id, Disk... disks) {

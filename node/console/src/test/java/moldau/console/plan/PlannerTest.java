@@ -93,6 +93,34 @@ class PlannerTest {
         }
     }
 
+    /// A rack holds at most one replica of a partition, so the two brokers of rack c get at most half of each.
+    @Test
+    void aNewBrokerInAnExistingRackGetsAsCloseToTheMeanAsTheRacksAllow() {
+        for (int seed = 0; seed < 60; seed++) {
+            var random = new Random(seed);
+            Layouts cluster = Layouts.ofRacks("a", "b", "c", "c");
+            int withThreeReplicas = 6 * (seed % 5);
+            double rackMost = 0;
+            for (int i = 0; i < 24; i++) {
+                long bytes = GB + random.nextLong(GB);
+                if (i < withThreeReplicas) cluster.add("three", 1, bytes, 1 + i % 3, 1 + (i + 1) % 3, 1 + (i + 2) % 3);
+                else cluster.add("two", 1, bytes, 1 + i % 3, 1 + (i + 1) % 3);
+                rackMost += bytes;
+            }
+
+            BalancePlan plan = cluster.balancer().even().plan();
+
+            List<Long> bytes = then(plan, Share::bytes);
+            double total = bytes.stream().mapToLong(each -> each).sum();
+            for (int i = 0; i < 4; i++) {
+                double best = (i < 2 ? total - rackMost : rackMost) / 2;
+                assertEquals(best, bytes.get(i), best / 10, "seed " + seed + ": " + bytes);
+            }
+            if (withThreeReplicas == 0) assertWithinATenthOfTheMean(bytes);
+            assertEquals(List.of(), plan.fewerRacks());
+        }
+    }
+
     @Test
     void aDrainStaysInTheRackOrSaysThatItCannot() {
         Layouts cluster = Layouts.ofRacks("a", "b", "a", "b").add("t", 12, 0, 1, 2).add("u", 20, 0, 4);
@@ -194,6 +222,26 @@ class PlannerTest {
     }
 
     @Test
+    void aNewReplicaGoesToTheDirectoryWithRoomAndNotToTheOneWithTheFewestReplicas() {
+        Layouts cluster = Layouts.ofBrokers(2).disks(2, disk("/many", 10), disk("/full", 89))
+                .add("t", 1, GB, 1).add("u", 3, GB, 2);
+        PlannedMove move = cluster.command().drain(1).plan().moves().getFirst();
+        Planner check = cluster.command();
+
+        assertTrue(check.admit(move));
+        assertEquals(Map.of(2, "/many"), check.directories(move));
+    }
+
+    @Test
+    void deletedTopicsMakeWayForAMoveThatIsNeededButNotForEvening() {
+        Layouts cluster = Layouts.ofBrokers(2).disks(1, disk("/data", 40)).disks(2, disk("/data", 85, 70))
+                .add("t", 4, 10 * GB, 1).add("u", 1, 10 * GB, 2);
+
+        assertEquals(List.of(), cluster.balancer().relieveDisks().even().plan().moves());
+        assertEquals(4, cluster.command().drain(1).plan().copies());
+    }
+
+    @Test
     void onlyALostReplicaMayFillADiskAboveItsLimit() {
         Layouts cluster = Layouts.ofBrokers(3).disks(3, disk("/data", 78)).add("t", 1, 5 * GB, 1, 2);
         assertEquals(Map.of(Obstacle.NO_ROOM, List.of(FIRST)), cluster.command().drain(2).plan().obstacles());
@@ -241,7 +289,7 @@ class PlannerTest {
 
     @Test
     void aCordonedBrokerIsNamedInNoReassignment() {
-        var cordoned = new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, true, false);
+        var cordoned = new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, 0, true, false);
         Layouts cluster = Layouts.ofBrokers(5).disks(2, cordoned).add("t", 4, GB, 1, 2, 3);
 
         assertEquals(List.of(), cluster.command().balance().plan().moves());

@@ -1,9 +1,11 @@
 package moldau.trials.nodes;
 
 import static moldau.trials.nodes.GrowingCluster.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -20,8 +22,15 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.console.plan.BalancePolicy;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,10 +51,14 @@ class BrokerRemovalTest {
     }
 
     private RunningNode broker(int id, String rack, int controllerPort) {
+        return broker(id, rack, controllerPort, dir.resolve("broker" + id).toString());
+    }
+
+    private static RunningNode broker(int id, String rack, int controllerPort, String directories) {
         return RunningNode.of(Map.of("node.id", "" + id, "process.roles", "broker", "broker.rack", rack,
                 "listeners", "PLAINTEXT://127.0.0.1:0", "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "100@127.0.0.1:" + controllerPort, "broker.heartbeat.interval.ms", "100",
-                "log.dirs", dir.resolve("broker" + id).toString()));
+                "log.dirs", directories));
     }
 
     private static Set<Integer> holders(Admin admin) throws Exception {
@@ -93,6 +106,66 @@ class BrokerRemovalTest {
             moldau(Exit.OK, at, "balance", "--apply", "--yes");
             await(() -> holders(admin).equals(Set.of(1, 2, 3)));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void aRemovalRespectsDeletedTopicsAndAFailedOneLeavesTheOperatorsCordon() throws Exception {
+        int port = FreePort.next();
+        String cordoned = dir.resolve("cordoned").toString();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
+                var first = broker(1, "a", port, dir.resolve("one") + "," + dir.resolve("other"));
+                var _ = broker(2, "a", port, dir.resolve("open") + "," + cordoned);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            String at = first.bootstrap();
+            set(admin, "", "moldau.topic.undelete.hours", "1");
+            set(admin, "2", "cordoned.log.dirs", cordoned);
+            admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(2), 1, List.of(2))),
+                    new NewTopic("only", Map.of(0, List.of(2))), new NewTopic("both", Map.of(0, List.of(1, 2)))))
+                    .all().get();
+            NewLeaders.await(admin, "t", 2);
+            NewLeaders.await(admin, "both", 1);
+            try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", at), new StringSerializer(),
+                    new StringSerializer())) {
+                producer.send(new ProducerRecord<>("both", "x".repeat(5_000))).get();
+            }
+            admin.deleteTopics(List.of("only", "both")).all().get();
+            await(() -> admin.listTopics().names().get().equals(Set.of("t")));
+            try (var own = moldau.client.Admin.open(Map.of("bootstrap.servers", at))) {
+                await(() -> own.replicas().logDirs(1).stream().anyMatch(each -> each.keptBytes() > 5_000));
+            }
+
+            assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "2", "--yes").contains("deleted topic only,"));
+            moldau(Exit.OK, at, "topic", "delete", "only", "--purge", "--yes");
+
+            // The removal fails after it has begun, because a topic that cannot leave appears during the question.
+            var said = new ByteArrayOutputStream();
+            var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+            var yes = new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
+                @Override
+                public synchronized int read(byte[] into, int from, int length) {
+                    if (pos == 0) assertDoesNotThrow(() -> {
+                        admin.createTopics(List.of(new NewTopic("late", Map.of(0, List.of(1, 2))))).all().get();
+                        NewLeaders.await(admin, "late", 1);
+                    });
+                    return super.read(into, from, length);
+                }
+            };
+            int exit = Main.run(new Terminal(yes, out, out, Map.of(), true, false, false),
+                    List.of("broker", "remove", "2", "-b", at));
+
+            String text = said.toString(StandardCharsets.UTF_8);
+            assertEquals(Exit.FAILED, exit, text);
+            assertTrue(text.contains("replicas of the deleted topic both") && text.contains("late-0"), text);
+            await(() -> admin.describeLogDirs(List.of(2)).allDescriptions().get().get(2).entrySet().stream()
+                    .allMatch(each -> each.getValue().isCordoned() == each.getKey().equals(cordoned)));
+        }
+    }
+
+    /// Changes a setting of one broker, or of all brokers if `broker` is empty.
+    private static void set(Admin admin, String broker, String key, String value) throws Exception {
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, broker),
+                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
     }
 
     @Test

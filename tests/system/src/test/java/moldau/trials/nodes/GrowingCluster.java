@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,14 +74,19 @@ final class GrowingCluster implements AutoCloseable {
 
     /// Waits until the brokers are within a tenth of their mean in bytes, and the balancer has removed its throttles.
     void awaitEven(Set<Integer> ids) throws Exception {
-        await(() -> {
-            Collection<Long> bytes = bytes(ids).values();
-            double mean = bytes.stream().mapToLong(each -> each).average().orElseThrow();
-            return bytes.stream().allMatch(each -> Math.abs(each - mean) <= mean / 10) && isAtRest(ids);
-        });
+        await(() -> isEven(bytes(ids)) && isAtRest(ids));
+    }
+
+    static boolean isEven(Map<Integer, Long> bytes) {
+        double mean = bytes.values().stream().mapToLong(each -> each).average().orElseThrow();
+        return bytes.values().stream().allMatch(each -> Math.abs(each - mean) <= mean / 10);
     }
 
     Map<Integer, Long> bytes(Set<Integer> ids) throws Exception {
+        return bytes(admin, ids);
+    }
+
+    static Map<Integer, Long> bytes(Admin admin, Set<Integer> ids) throws Exception {
         var bytes = new TreeMap<Integer, Long>();
         admin.describeLogDirs(ids).allDescriptions().get().forEach((id, directories) -> bytes.put(id,
                 directories.values().stream().flatMap(each -> each.replicaInfos().values().stream())

@@ -1,6 +1,8 @@
 package moldau.cli.broker;
 
 import java.io.PrintStream;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,11 +17,14 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.TopicTrash;
 import moldau.console.balance.CommandedMoves;
 import moldau.console.plan.BalancePlan;
 import moldau.console.plan.ClusterLayout;
 import moldau.console.plan.ClusterLayout.Presence;
 import moldau.console.plan.Obstacle;
+import moldau.wire.Uuid;
+import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.DescribeLogDirsResponse;
 
 /// `moldau broker drain` and `moldau broker remove`. Both can be interrupted and run again.
@@ -39,6 +44,7 @@ final class Decommission {
     private final CommandedMoves moves;
     private final int broker;
     private final boolean isRemoval;
+    private final Set<Uuid> warnedOf = new HashSet<>();
 
     private Decommission(
             Terminal terminal, Arguments given, ClusterClients cluster, int broker, long throttle, boolean isRemoval) {
@@ -119,6 +125,7 @@ final class Decommission {
         BalancePlan plan = showPlan();
         refuseUnlessAllCanMove(plan);
         refuseFewerRacks(plan);
+        checkDeletedTopics();
         boolean leavesQuorum = voter.isPresent() && !voter.get().isQuorumStatic();
         if (leavesQuorum) out.println(voter.get().plan());
         else if (voter.isPresent()) {
@@ -130,16 +137,16 @@ final class Decommission {
         if (!Session.isConfirmed(terminal, given, "This will remove broker " + broker + " from the cluster")) {
             return Exit.FAILED;
         }
-        moves.setRemoving(broker, true);
+        Runnable callOff = moves.beginRemoval(broker);
         try {
             refuseUnlessAllCanMove(empty(plan));
+            checkDeletedTopics();
             if (leavesQuorum) leaveQuorum();
             else if (voter.isPresent()) {
                 VoterDeparture.of(cluster, broker).ifPresent(VoterDeparture::expectMajorityWhenStopped);
             }
         } catch (Failure | Refused e) {
-            moves.survey();
-            moves.setRemoving(broker, false);
+            callOff.run();
             throw e;
         }
         if (isRunning()) {
@@ -163,6 +170,26 @@ final class Decommission {
         cluster.admin().replicas().logDirs(broker).stream().flatMap(directory -> directory.topics().stream())
                 .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).distinct()
                 .forEach(cluster.admin()::topic);
+    }
+
+    /// The replicas of a deleted topic cannot move, so the topic comes back without those of a removed broker.
+    private void checkDeletedTopics() {
+        if (moves.layout().brokerSettings().isEmpty()) return;
+        for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
+            if (each.soleHolders().contains(broker)) {
+                throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " has the only complete"
+                        + " replica of a partition of the deleted topic " + each.name()
+                        + ", which could no longer be undeleted")
+                        .hint("to keep the topic", "moldau topic undelete " + each.name() + " --id " + each.topicId())
+                        .hint("or give it up", cluster.admin().topic(each.name()) == null
+                                ? "moldau topic delete " + each.name() + " --purge"
+                                : "wait until " + Instant.ofEpochMilli(each.keptUntilMs()) + ", when it is purged");
+            }
+            if (each.holders().contains(broker) && warnedOf.add(each.topicId())) {
+                terminal.err().println("warning broker " + broker + " has replicas of the deleted topic " + each.name()
+                        + "; if you undelete the topic after the removal, it has fewer replicas");
+            }
+        }
     }
 
     /// The drain may have taken hours, so the majority is checked again.
