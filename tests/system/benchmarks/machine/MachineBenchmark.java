@@ -24,7 +24,7 @@ import moldau.wire.message.CreateTopicsRequest;
 /// ```text
 /// load [MEGABYTES [LOOPS]]   1,000 producers, a catch-up of 2 GB, remote reads and compaction, all at once
 /// pauses [PARTITIONS]        the collector's pauses with 50,000 partitions and 8 event loops
-/// remote [LOOPS]             one consumer of an object store with 50 ms of latency
+/// remote [MEGABYTES [PARTITIONS [SEGMENT_MEGABYTES]]]   one consumer of an object store with 50 ms of latency
 /// ```
 ///
 /// MEGABYTES and LOOPS are lists such as `256,1024`. The limit is given to the launcher and is not enforced, so the
@@ -59,7 +59,11 @@ final class MachineBenchmark {
             }
             case "pauses" -> runs.add(it -> it.pauses(numbers(words, 1, "50000")[0]));
             case "remote" -> {
-                for (int loops : numbers(words, 1, "8")) runs.add(it -> it.remote(loops));
+                int partitions = numbers(words, 2, "1")[0];
+                int segmentBytes = numbers(words, 3, "128")[0] << 20;
+                for (int megabytes : numbers(words, 1, "16384")) {
+                    runs.add(it -> it.remote(megabytes, partitions, segmentBytes));
+                }
             }
             default -> throw new IllegalArgumentException("expected load, pauses or remote");
         }
@@ -149,26 +153,28 @@ final class MachineBenchmark {
     }
 
     /// The node first writes its segments to a directory, and then reads that directory as a slow bucket.
-    private boolean remote(int loops) throws Exception {
-        try (var node = new BenchNode(directory, 1, controllerPort, 16_384, loops);
+    private boolean remote(int megabytes, int partitions, int segmentBytes) throws Exception {
+        try (var node = new BenchNode(directory, 1, controllerPort, megabytes, 8);
                 var store = new SlowStore(remote, 50)) {
             node.start(inDirectory);
             long records;
             try (Admin admin = admin(node)) {
-                records = fillRemote(admin, node, 1, 1, BATCHES_PER_GB, 128 << 20);
+                records = fillRemote(admin, node, 1, partitions, BATCHES_PER_GB, segmentBytes);
             }
             node.stop();
             node.start(store.nodeSettings());
             // The first pass loads the S3 client and warms up the JIT compilers. It is far larger than the cache.
-            consume(node, 1, records);
+            consume(node, partitions, records);
             store.sentBytes.set(0);
             long began = System.nanoTime();
-            consume(node, 1, records);
+            consume(node, partitions, records);
             double megabytesPerSecond = records * RECORD_BYTES * 1e3 / (System.nanoTime() - began);
             double downloaded = (double) store.sentBytes.get() / bytes(remote, "");
-            System.out.printf("%d event loops: %.0f MB/s, downloaded %.2f times the stored bytes%n",
-                    loops, megabytesPerSecond, downloaded);
-            return megabytesPerSecond >= 150 && downloaded <= 1.1;
+            System.out.printf("%d MB: %.0f MB/s, downloaded %.2f times the stored bytes, at most %d MB resident%n",
+                    megabytes, megabytesPerSecond, downloaded, node.peakMegabytes());
+            // A node with less than 1 GB has too small a cache for that speed.
+            return (megabytesPerSecond >= 150 || megabytes < 1024) && downloaded <= 1.1
+                    && node.peakMegabytes() <= megabytes;
         }
     }
 

@@ -199,7 +199,7 @@ final class TieredLogTest {
             test.tend();
             int ahead = 0;
             for (long offset = 0; offset < test.map().end(); ) {
-                for (Runnable each : test.reader().readAhead(test.map(), offset, 3, NOW)) {
+                for (Runnable each : test.reader().readAhead(test.map(), offset, Long.MAX_VALUE, 3, NOW)) {
                     if (ahead++ % 2 == 0) each.run();
                 }
                 RemoteRun run = test.reader().read(test.map(), offset, List.of());
@@ -211,6 +211,40 @@ final class TieredLogTest {
             assertEquals(test.store.objects.entrySet().stream().filter(each -> each.getKey().endsWith(".log"))
                     .mapToLong(each -> each.getValue().length).sum(), test.store.logBytesRead);
         }
+    }
+
+    private static TieredLogTest withSegmentsOf(int bytes) {
+        TieredLogTest test = on(0, PLAIN);
+        test.log.settings(TIERED.withSegmentBytes(bytes));
+        for (int i = 0; i < 100; i++) test.append("k=" + "v".repeat(20), Head.DEFAULT);
+        test.tend();
+        return test;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {190, 500, 2000})
+    void aReaderUnderWayFindsEverythingDownloadedAheadAcrossSegments(int segmentBytes) {
+        TieredLogTest test = withSegmentsOf(segmentBytes);
+        long offset = 0;
+        for (int runs = 0; offset < test.map().end(); runs++) {
+            test.store.oneIn = 0;
+            test.reader().readAhead(test.map(), offset, Long.MAX_VALUE, 3, NOW).forEach(Runnable::run);
+            // From the third run on, the read itself must ask the store for nothing.
+            if (runs >= 2) test.store.oneIn = 1;
+            offset = test.reader().read(test.map(), offset, List.of()).to();
+        }
+        assertTrue(offset > 70, "read up to " + offset);
+    }
+
+    @Test
+    void nothingIsDownloadedAheadThatTheLocalLogServes() {
+        TieredLogTest test = withSegmentsOf(500);
+        RemoteSegment first = test.map().at(0).segment();
+        for (long offset = 0; offset < first.end(); ) {
+            test.reader().readAhead(test.map(), offset, first.end(), 8, NOW).forEach(Runnable::run);
+            offset = test.reader().read(test.map(), offset, List.of()).to();
+        }
+        assertEquals(first.bytes(), test.store.logBytesRead);
     }
 
     private static Map<String, String> table(List<String> records) {

@@ -1,6 +1,8 @@
 package moldau.s3;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -126,8 +129,26 @@ final class S3Store implements ObjectStore {
     @Override
     public ByteBuffer read(String key, long position, int bytes) {
         String range = "bytes=" + position + "-" + (position + bytes - 1);
-        return ByteBuffer.wrap(call("read", key, () -> client.getObjectAsBytes(
-                it -> it.bucket(bucket.name()).key(key).range(range)).asByteArrayUnsafe()));
+        return ByteBuffer.wrap(call("read", key, () -> client.getObject(
+                it -> it.bucket(bucket.name()).key(key).range(range),
+                (response, body) -> content(body, response.contentLength(), bytes))));
+    }
+
+    /// Reads into an array of the right size. The client's own reader grows one, which takes three times the memory.
+    ///
+    /// @param length as the response announces it, or null
+    private static byte[] content(InputStream body, Long length, int bytesMax) {
+        try {
+            if (length == null || length > bytesMax) return body.readAllBytes();
+            byte[] content = new byte[length.intValue()];
+            // Reading on to the end lets the connection be used again.
+            if (body.readNBytes(content, 0, content.length) < content.length || body.read() >= 0) {
+                throw new IOException("its length is not the announced " + length + " bytes");
+            }
+            return content;
+        } catch (IOException e) {
+            throw RetryableException.create("the response was not received whole: " + e.getMessage(), e);
+        }
     }
 
     @Override

@@ -127,8 +127,8 @@ public final class TieringSettings {
 
     /// Ours: the tier's cache is in memory.
     public static final Setting<Long> MOLDAU_REMOTE_CACHE_BYTES =
-            TABLE.add(ofLong("moldau.remote.cache.bytes", 64 << 20).atLeast(1 << 20).internal()
-                    .note("Memory for what was read from remote storage."));
+            TABLE.add(ofLong("moldau.remote.cache.bytes", 256 << 20).atLeast(1 << 20).internal()
+                    .note("Memory for what was read from remote storage. A node uses at most a quarter of its heap."));
 
     /// Ours: for a cluster that has lost its disks. A broker's setting, since whoever gives it gets others' records.
     public static final Setting<List<String>> MOLDAU_REMOTE_RESTORE =

@@ -24,9 +24,6 @@ final class RunCache {
     private static final long KEPT_MS = 30_000;
     private static final long FAILED_PAUSE_MS = 500;
 
-    /// With the block that it waits for, a reader has up to five requests under way.
-    private static final int BLOCKS_AHEAD = 4;
-
     private final ShardTier all;
     private final BrokerTier tier;
     private final RunRoom room;
@@ -50,13 +47,15 @@ final class RunCache {
         /// From here on, transactions were open when it was read: its list of aborted ones may lack some.
         final long decidedEnd;
         final long loadedMs;
+        final ReaderPace pace;
         boolean isRead;
 
-        Held(Runs of, RemoteRun run, long decidedEnd, long loadedMs) {
+        Held(Runs of, RemoteRun run, long decidedEnd, long loadedMs, ReaderPace pace) {
             this.of = of;
             this.run = run;
             this.decidedEnd = decidedEnd;
             this.loadedMs = loadedMs;
+            this.pace = pace;
         }
     }
 
@@ -107,6 +106,9 @@ final class RunCache {
         Log log = of.partition.log();
         long decidedEnd = log.lastStableOffset();
         List<AbortedTransaction> aborts = log.abortedTransactions(offset, map.at(offset).to());
+        // Taking room may drop the run before this one.
+        ReaderPace pace = at(runs, offset - 1) instanceof Held before && before.run.to() == offset
+                ? before.pace.next(nowMs()) : ReaderPace.first(nowMs());
         if (!tier.admitsRead()) return false;
         if (!takeRoom(isAhead)) {
             tier.reads.decrementAndGet();
@@ -114,13 +116,13 @@ final class RunCache {
         }
         runs.loading.add(offset);
         all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
-        List<Runnable> downloads = tier.reader.readAhead(map, offset, BLOCKS_AHEAD, nowMs());
+        List<Runnable> downloads = tier.reader.readAhead(map, offset, log.startOffset(), pace.blocksAhead(), nowMs());
         var run = new RemoteRun[1];
         tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, aborts), all.shard.loop(), failure -> {
             tier.reads.decrementAndGet();
             runs.loading.remove(offset);
             if (failure != null) failed(of, runs, failure);
-            else arrived(of, new Held(runs, run[0], decidedEnd, nowMs()));
+            else arrived(of, new Held(runs, run[0], decidedEnd, nowMs(), pace));
             room.add(loop, -tier.runBytes);
             of.partition.news();
         });

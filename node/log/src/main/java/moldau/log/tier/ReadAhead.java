@@ -1,9 +1,11 @@
 package moldau.log.tier;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -15,10 +17,14 @@ final class ReadAhead {
     /// A block that nobody has taken for so long makes room for another: its reader has gone.
     private static final long KEPT_MS = 10_000;
 
+    /// Small segments take little room, but each of their downloads waits for a thread ahead of other readers.
+    static final int DOWNLOADS_MAX = 32;
+
     private final long bytesMax;
 
     /// The oldest first.
     private final Map<String, Block> blocks = new LinkedHashMap<>();
+    private final Set<String> underWay = new HashSet<>();
     private long bytes;
 
     /// Is downloaded by the first thread that runs it.
@@ -57,7 +63,8 @@ final class ReadAhead {
     /// @return the download, to be run on any thread; null if the block is planned already, or if there is no room
     synchronized Runnable plan(String key, int size, long nowMs, Supplier<ByteBuffer> download) {
         if (blocks.containsKey(key)) return null;
-        for (Iterator<Block> oldest = blocks.values().iterator(); bytes + size > bytesMax; oldest.remove()) {
+        Iterator<Block> oldest = blocks.values().iterator();
+        for (; bytes + size > bytesMax || blocks.size() >= DOWNLOADS_MAX; oldest.remove()) {
             Block block = oldest.hasNext() ? oldest.next() : null;
             // A download that is under way holds its memory whether or not it is counted.
             if (block == null || nowMs - block.plannedMs < KEPT_MS || !block.content.isDone()) return null;
@@ -67,6 +74,26 @@ final class ReadAhead {
         blocks.put(key, block);
         bytes += size;
         return block;
+    }
+
+    /// Plans a download that keeps its result elsewhere. Does no I/O.
+    ///
+    /// @return the download, to be run on any thread; null if it is under way already, or if too many others are
+    synchronized Runnable planOnce(String key, Runnable download) {
+        if (underWay.size() >= DOWNLOADS_MAX || !underWay.add(key)) return null;
+        return () -> {
+            try {
+                download.run();
+            } catch (StoreFault | Malformed _) {
+                // The reader tries again when it gets there, and reports what happens then.
+            } finally {
+                ended(key);
+            }
+        };
+    }
+
+    private synchronized void ended(String key) {
+        underWay.remove(key);
     }
 
     /// Waits for the download, or does it if no thread has begun it.

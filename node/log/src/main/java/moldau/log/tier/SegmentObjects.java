@@ -267,23 +267,32 @@ public final class SegmentObjects {
         return planned != null ? planned : block(key, opened, position, opened.blockEnd(position, wantedBytes));
     }
 
-    /// Plans the downloads of the blocks behind the one in which `position` lies. Does no I/O.
+    /// Plans the download of a segment's manifest, which says where its blocks lie. Does no I/O.
     ///
-    /// @return at most `countMax` downloads, each for a thread of its own
-    List<Runnable> readAhead(RemoteSegment segment, int position, int wantedBytes, int countMax, long nowMs) {
+    /// @return null if the manifest is here or on its way
+    Runnable openAhead(RemoteSegment segment) {
+        String key = key(segment) + MANIFEST;
+        return cache.find(key, Opened.class) != null ? null : ahead.planOnce(key, () -> open(segment));
+    }
+
+    /// Where the block ends in which `position` lies. Does no I/O, and guesses if the manifest is not here.
+    int blockEnd(RemoteSegment segment, int position, int wantedBytes) {
         Opened opened = cache.find(key(segment) + MANIFEST, Opened.class);
-        if (opened == null) return List.of();
+        return opened != null ? opened.blockEnd(position, wantedBytes)
+                : (int) Math.min(segment.bytes(), ((long) position / wantedBytes + 1) * wantedBytes);
+    }
+
+    /// Plans the download of the block that begins at `position`. Does no I/O.
+    ///
+    /// @return null if the block is planned already, if there is no room for it, or if the manifest is not here
+    Runnable readAhead(RemoteSegment segment, int position, int wantedBytes, long nowMs) {
+        Opened opened = cache.find(key(segment) + MANIFEST, Opened.class);
+        if (opened == null || position >= opened.manifest.logBytes()) return null;
+        // The manifest may have come after the caller had to guess the position.
+        if (position > 0 && opened.blockEnd(position - 1, wantedBytes) != position) return null;
         String key = key(segment) + LOG;
-        var downloads = new ArrayList<Runnable>();
-        int start = opened.blockEnd(position, wantedBytes);
-        for (int i = 0; i < countMax && start < opened.manifest.logBytes(); i++) {
-            int from = start;
-            int to = opened.blockEnd(from, wantedBytes);
-            Runnable download = ahead.plan(key + from, to - from, nowMs, () -> block(key, opened, from, to));
-            if (download != null) downloads.add(download);
-            start = to;
-        }
-        return downloads;
+        int end = opened.blockEnd(position, wantedBytes);
+        return ahead.plan(key + position, end - position, nowMs, () -> block(key, opened, position, end));
     }
 
     /// One request, however many chunks it is.

@@ -1,10 +1,12 @@
 package moldau.log.tier;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import moldau.base.fault.Malformed;
@@ -51,15 +53,37 @@ public final class TierReader {
         return new RemoteRun(offset, to, batches, isTransactional ? aborted(map, offset, to, localAborts) : List.of());
     }
 
-    /// For a reader that goes on at `offset` where its last [#read] ended: the downloads of the blocks that it needs
-    /// after the next one. Does no I/O, and is called before that read begins.
+    /// For a reader that goes on at `offset` where its last [#read] ended: the downloads of the `count` blocks that it
+    /// needs after the next one, in whichever segments they lie. A block can be asked for only when the manifest of its
+    /// segment is here, so manifests are downloaded twice as far ahead. Does no I/O, and is called before that read.
     ///
-    /// @return at most `countMax` downloads, each for a thread of its own; none for any other reader
-    public List<Runnable> readAhead(TierMap map, long offset, int countMax, long nowMs) {
-        RemoteSegment segment = map.at(offset).segment();
+    /// @param upTo the offset from which the reader is served by the local log
+    /// @return the downloads that are not planned yet, each for a thread of its own
+    public List<Runnable> readAhead(TierMap map, long offset, long upTo, int count, long nowMs) {
+        var downloads = new ArrayList<Runnable>();
+        int distance = 0;
+        for (Piece piece : map.from(offset)) {
+            RemoteSegment segment = piece.segment();
+            int position = nextDownload(segment, Math.max(offset, piece.from()));
+            if (position < 0 || piece.from() >= upTo || distance > 2 * count) break;
+            if (distance > 0) downloads.add(objects.openAhead(segment));
+            long end = new Piece(segment.start(), Math.min(piece.to(), upTo), segment).bytes();
+            for (; position < end && distance <= 2 * count; distance++) {
+                if (distance > 0 && distance <= count) {
+                    downloads.add(objects.readAhead(segment, position, runBytes, nowMs));
+                }
+                position = objects.blockEnd(segment, position, runBytes);
+            }
+        }
+        downloads.removeIf(Objects::isNull);
+        return downloads;
+    }
+
+    /// The position of the first byte that a read at `offset` would download, or -1 if only the index can tell.
+    private int nextDownload(RemoteSegment segment, long offset) {
+        if (offset == segment.start()) return 0;
         Bookmark bookmark = objects.bookmark(segment, offset);
-        if (bookmark == null) return List.of();
-        return objects.readAhead(segment, bookmark.position() + bookmark.fetched().limit(), runBytes, countMax, nowMs);
+        return bookmark == null ? -1 : bookmark.position() + bookmark.fetched().limit();
     }
 
     /// Aborted transactions that overlap `[from, to)`, in the order of their markers. These may stand in any later

@@ -33,6 +33,22 @@ final class ReadAheadTest {
     }
 
     @Test
+    void tinyBlocksAreLimitedByTheirNumber() {
+        for (int i = 0; i < ReadAhead.DOWNLOADS_MAX; i++) assertNotNull(ahead.plan("k" + i, 1, 0, () -> null));
+        assertNull(ahead.plan("one more", 1, 0, () -> null));
+    }
+
+    @Test
+    void aManifestIsPlannedAgainOnlyWhenItsDownloadHasEnded() {
+        Runnable download = ahead.planOnce("a", () -> {
+            throw new StoreFault("as planned", null);
+        });
+        assertNull(ahead.planOnce("a", () -> {}));
+        download.run();
+        assertNotNull(ahead.planOnce("a", () -> {}));
+    }
+
+    @Test
     void aDownloadThatFailedIsLeftToItsReader() {
         ahead.plan("a", 60, 0, () -> {
             throw new StoreFault("as planned", null);
