@@ -17,6 +17,8 @@ final class SuiteRun {
     /// The nodes of each job have a thousand ports, below those that the trials take.
     private static final int FIRST_PORT = Integer.getInteger("kafka.tests.port", 4_000);
     private static final int JOBS_MAX = 6;
+    /// One of its tests allows six seconds for restarting three nodes, so it runs when the other jobs have ended.
+    private static final String RUNS_ALONE = "org.apache.kafka.clients.consumer.ConsumerBounceTest";
     private static final List<String> OPENED = List.of("java.lang", "java.nio", "java.nio.file", "java.util",
             "java.util.concurrent", "java.util.regex", "java.util.stream", "java.text", "java.time");
 
@@ -54,11 +56,19 @@ final class SuiteRun {
         if (Files.exists(log)) throw new AssertionError("no AOT cache was made, see " + log);
     }
 
-    List<Result> run(List<String> classes, int jobs) throws InterruptedException, ExecutionException {
+    List<Result> run(List<String> classes, int jobs) throws IOException, InterruptedException, ExecutionException {
+        var results = new ArrayList<>(
+                sideBySide(classes.stream().filter(each -> !each.equals(RUNS_ALONE)).toList(), jobs));
+        if (classes.contains(RUNS_ALONE)) results.addAll(job("job-alone", FIRST_PORT, List.of(RUNS_ALONE)));
+        return results;
+    }
+
+    private List<Result> sideBySide(List<String> classes, int jobs) throws InterruptedException, ExecutionException {
         int count = Math.clamp(jobs, 1, JOBS_MAX);
         var results = new ArrayList<Result>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<List<Result>>> running = IntStream.range(0, count).mapToObj(job -> threads.submit(() -> job(job,
+            List<Future<List<Result>>> running = IntStream.range(0, count).mapToObj(job -> threads.submit(() -> job(
+                    "job-" + job, FIRST_PORT + 1000 * job,
                     IntStream.range(0, classes.size()).filter(at -> at % count == job).mapToObj(classes::get)
                             .toList()))).toList();
             for (Future<List<Result>> each : running) results.addAll(each.get());
@@ -66,14 +76,14 @@ final class SuiteRun {
         return results;
     }
 
-    private List<Result> job(int job, List<String> classes) throws IOException, InterruptedException {
-        Path home = Files.createDirectories(folder.resolve("job-" + job));
+    private List<Result> job(String name, int port, List<String> classes) throws IOException, InterruptedException {
+        Path home = Files.createDirectories(folder.resolve(name));
         Path list = Files.write(home.resolve("classes.txt"), classes);
         Path results = Files.createFile(home.resolve("results.all.tsv"));
         Path output = home.resolve("output.txt");
         int exit;
         do {
-            exit = new ProcessBuilder(command(job, home, list, results)).directory(home.toFile())
+            exit = new ProcessBuilder(command(port, home, list, results)).directory(home.toFile())
                     .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                     .start().waitFor();
         } while (exit == ClassRunner.GO_ON);
@@ -84,13 +94,13 @@ final class SuiteRun {
         }
     }
 
-    private List<String> command(int job, Path home, Path list, Path results) throws IOException {
+    private List<String> command(int port, Path home, Path list, Path results) throws IOException {
         var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx700m", "-Xss2m",
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+EnableDynamicAgentLoading",
                 "-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")),
                 "-Dkit.dir=" + Files.createDirectories(home.resolve("nodes")),
                 "-Dkit.checkout=" + Path.of("../..").toRealPath(),
-                "-Dkit.port=" + (FIRST_PORT + 1000 * job),
+                "-Dkit.port=" + port,
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
         if (Runtime.version().feature() >= 24) {
             command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
