@@ -14,11 +14,9 @@
     </dependency>
     <dependency>
       <groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-kafka-clients-2.6</artifactId><version>2.34.0-alpha</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-kafka-clients-common-0.11</artifactId><version>2.34.0-alpha</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId><version>1.68.0</version>
     </dependency>
     <dependency>
       <groupId>io.micronaut.kafka</groupId><artifactId>micronaut-kafka</artifactId><version>5.9.0</version>

@@ -36,15 +36,15 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
         return (ConsumerRecords<K, V>) EMPTY;
     }
 
+    /// The result is a view and not a copy, because interceptors may supply lists whose iterators trace each record.
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {
-        return List.copyOf(records.getOrDefault(partition, List.of()));
+        return Collections.unmodifiableList(records.getOrDefault(partition, List.of()));
     }
 
     public Iterable<ConsumerRecord<K, V>> records(String topic) {
         if (topic == null) throw new IllegalArgumentException("The topic cannot be null");
-        return () -> records.entrySet().stream()
-                .filter(each -> each.getKey().topic().equals(topic))
-                .flatMap(each -> each.getValue().stream()).iterator();
+        return () -> new OneAfterAnother<>(records.entrySet().stream()
+                .filter(each -> each.getKey().topic().equals(topic)).map(Map.Entry::getValue).iterator());
     }
 
     /// What to commit once all of these are done.
@@ -58,7 +58,7 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
 
     @Override
     public Iterator<ConsumerRecord<K, V>> iterator() {
-        return new OneAfterAnother<>(records);
+        return new OneAfterAnother<>(records.values().iterator());
     }
 
     /// Those of one partition, then those of the next.
@@ -66,8 +66,8 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
         private final Iterator<List<R>> lists;
         private Iterator<R> list = Collections.emptyIterator();
 
-        private OneAfterAnother(Map<TopicPartition, List<R>> records) {
-            this.lists = records.values().iterator();
+        private OneAfterAnother(Iterator<List<R>> lists) {
+            this.lists = lists;
         }
 
         @Override

@@ -3,15 +3,14 @@ package moldau.swap;
 import java.util.List;
 import java.util.Map;
 import moldau.swap.client.config.Given;
-import moldau.swap.client.engine.TracingAgent;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// The values of the private fields that OpenTelemetry's agent reads from a producer. The build adds the fields, and
-/// fills each by the method of its name.
+/// The values of the private fields that OpenTelemetry's agent and library read from a producer. The build adds the
+/// fields, and fills each by the method of its name.
 ///
 /// @param listeners the producer tells them the id of its cluster
 public record AgentValues(Given settings, List<ClusterResourceListener> listeners) {
@@ -23,11 +22,9 @@ public record AgentValues(Given settings, List<ClusterResourceListener> listener
         return settings.values().get(ProducerConfig.CLIENT_ID_CONFIG).toString();
     }
 
-    /// The agent reads only the bootstrap servers. All settings would call config providers a second time.
-    ///
-    /// @return null without the agent, so that other programs do not wait for the definitions of all settings
+    /// OpenTelemetry reads only the bootstrap servers. All settings would call config providers a second time. The
+    /// library may be shaded or in another class loader, so the field is filled whether we can see it or not.
     public ProducerConfig producerConfig() {
-        if (!TracingAgent.IS_PRESENT) return null;
         String servers = ProducerConfig.BOOTSTRAP_SERVERS_CONFIG;
         return new ProducerConfig(Map.of(servers, settings.texts().get(servers),
                 ProducerConfig.CLIENT_ID_CONFIG, clientId(),

@@ -79,6 +79,17 @@ class ThirdPartyLibrariesTest {
     }
 
     @Test
+    void openTelemetrysLibraryTracesWithoutTheAgent() throws Exception {
+        try (Server server = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true"))) {
+            Said said = Said.by(Said.onOurJars(jars("opentelemetry-(?!javaagent)"), List.of(
+                    "src/test/libraries/LibraryTracedProgram.java", server.bootstrapServers(),
+                    folder.resolve("state").toString())), folder);
+            // Interceptors cannot connect the input of Streams with its output. Apache's jars give two traces too.
+            assertEquals(List.of("[in process, in publish, out process, out publish]", "traces: 2"), said.out());
+        }
+    }
+
+    @Test
     void amazonsLibraryAuthenticatesWithIam() throws Exception {
         try (var proxy = new SaslProxy(folder, Iam::new)) {
             ProcessBuilder program = Said.onOurJars(jars("(?!opentelemetry|slf4j)"),

@@ -16,9 +16,11 @@ import moldau.client.consumer.CloseOptions;
 import moldau.client.consumer.Consumer;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.ConsumerRebalanceListener;
+import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.ConsumerRecords;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.consumer.OffsetAndTimestamp;
+import moldau.client.engine.TracingAgent;
 
 /// A consumer with Kafka's interface, as a program's supplier made it.
 ///
@@ -80,8 +82,18 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
         ConsumerRecords<byte[], byte[]> came = consumer.poll(timeout);
         List<PolledRecords> all = new ArrayList<>();
         for (TopicPartition each : came.partitions()) {
-            if (!came.records(each).isEmpty()) all.add(new PolledRecords(each, came.records(each)));
+            List<ConsumerRecord<byte[], byte[]>> records = came.records(each);
+            if (!records.isEmpty()) all.add(new PolledRecords(each, taken(records)));
         }
+        return all;
+    }
+
+    /// A tracing interceptor makes a span for each record that an iterator returns, so we iterate exactly once. The
+    /// agent does the same, but it also traces the processing of the record, and would count the record twice.
+    private static <R> List<R> taken(List<R> polled) {
+        if (TracingAgent.IS_PRESENT) return List.copyOf(polled);
+        List<R> all = new ArrayList<>(polled.size());
+        for (R each : polled) all.add(each);
         return all;
     }
 
