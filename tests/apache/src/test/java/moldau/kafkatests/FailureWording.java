@@ -1,10 +1,12 @@
 package moldau.kafkatests;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.hamcrest.Matcher;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -14,25 +16,36 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/// Every case of `IQv2StoreIntegrationTest` first compares the message for an unknown query with Apache's sentence, and
-/// our messages are our own. In the copy of the class that runs, those comparisons only require that there is a
-/// message. All other assertions are unchanged, including the one on the failure's reason.
+/// Two classes compare messages with Apache's sentences, and our messages are our own. In the copies of the classes
+/// that run, those comparisons come here. All other assertions are unchanged.
+///
+/// - Every case of `IQv2StoreIntegrationTest` first checks the failure of an unknown query. It must have a message.
+/// - `StoreQueryIntegrationTest` repeats a query that meets a rebalance. It must have our message for that case.
 public final class FailureWording {
-    private static final String TEST = "org/apache/kafka/streams/integration/IQv2StoreIntegrationTest.class";
+    private static final String IQ_V2 = "org/apache/kafka/streams/integration/IQv2StoreIntegrationTest.class";
+    private static final String STORE_QUERY = "org/apache/kafka/streams/integration/StoreQueryIntegrationTest.class";
+    private static final Pattern DURING_REBALANCE =
+            Pattern.compile("source-table is (not on this instance|being restored)");
 
     private FailureWording() {}
 
-    /// The changed class file, by its path.
-    static Map<String, byte[]> changedTest() throws IOException {
+    /// The changed class files, by their paths.
+    static Map<String, byte[]> changedTests() throws IOException {
+        return Map.of(IQ_V2, changed(IQ_V2, "getFailureMessage"),
+                STORE_QUERY, changed(STORE_QUERY, "retriableException"));
+    }
+
+    /// @param marker the first assertion after a call of this method is the one that compares the wording
+    private static byte[] changed(String test, String marker) throws IOException {
         var type = new ClassNode();
-        try (InputStream in = FailureWording.class.getClassLoader().getResourceAsStream(TEST)) {
+        try (InputStream in = FailureWording.class.getClassLoader().getResourceAsStream(test)) {
             new ClassReader(in).accept(type, 0);
         }
         for (MethodNode method : type.methods) {
             boolean hasMessage = false;
             for (AbstractInsnNode each : method.instructions) {
                 if (!(each instanceof MethodInsnNode call)) continue;
-                if (call.name.equals("getFailureMessage")) hasMessage = true;
+                if (call.name.equals(marker)) hasMessage = true;
                 if (hasMessage && call.name.equals("assertThat")) {
                     call.owner = Type.getInternalName(FailureWording.class);
                     hasMessage = false;
@@ -41,10 +54,14 @@ public final class FailureWording {
         }
         var writer = new ClassWriter(0);
         type.accept(writer);
-        return Map.of(TEST, writer.toByteArray());
+        return writer.toByteArray();
     }
 
     public static void assertThat(Object message, Matcher<?> apachesWording) {
         assertFalse(((String) message).isBlank(), "the failure has no message");
+    }
+
+    public static void assertThat(String reason, Object message, Matcher<?> apachesWording) {
+        assertTrue(DURING_REBALANCE.matcher((String) message).find(), reason + " " + message);
     }
 }

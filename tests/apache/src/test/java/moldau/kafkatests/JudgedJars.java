@@ -54,7 +54,7 @@ final class JudgedJars {
 
         var path = new ArrayList<>(List.of(standIns,
                 write(folder.resolve("ours.jar"), probed(ours)),
-                write(folder.resolve("changed-tests.jar"), FailureWording.changedTest()),
+                write(folder.resolve("changed-tests.jar"), FailureWording.changedTests()),
                 write(folder.resolve("emptied.jar"), emptied(apaches))));
         all.stream().filter(each -> !each.equals(standIns) && !ours.contains(each) && !apaches.contains(each))
                 .forEach(path::add);
