@@ -21,6 +21,8 @@ final class Kept<T> {
     private T value;
     private long atNanos;
     private boolean isBusy;
+    /// How often [#forget] was called.
+    private long changes;
     private long lingerNanos;
     private long askedNanos;
     private boolean isSampling;
@@ -133,6 +135,11 @@ final class Kept<T> {
 
     /// So that who changed something sees it.
     synchronized void forget() {
+        changes++;
+        expire();
+    }
+
+    private void expire() {
         atNanos = System.nanoTime() - everyNanos * TOO_OLD;
     }
 
@@ -147,13 +154,17 @@ final class Kept<T> {
 
     private T refresh() {
         T before;
+        long changesBefore;
         synchronized (this) {
             before = value;
+            changesBefore = changes;
         }
         T now = next.apply(before);
         synchronized (this) {
             value = now;
             atNanos = System.nanoTime();
+            // A view that was begun before a change may lack it.
+            if (changes != changesBefore) expire();
             isBusy = false;
             notifyAll();
         }
