@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
@@ -24,14 +25,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 
 /// The picture in docs/internals/architecture.md, held by a machine: arrows between modules point down only,
 /// packages make no circles, and only `moldau.base.os` touches clocks, threads, files and sockets.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-    private static final JavaClasses MOLDAU = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("moldau");
-
     private static final DescribedPredicate<JavaClass> MACHINERY =
             resideInAnyPackage("moldau.client.engine..", "moldau.client.net..", "moldau.streams.engine..");
 
@@ -55,10 +54,17 @@ class ArchitectureTest {
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
                     "registry", "console", "server", "demo", "broker"))));
 
+    /// The field is not static, because it would fill the heap of all tests that run later in this process.
+    private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
+        // The rules ask only for the names of others' classes, so those need not be read.
+        configuration.setResolveMissingDependenciesFromClassPath(false);
+        return new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("moldau");
+    });
+
     @TestFactory
     Stream<DynamicTest> aModuleSeesOnlyWhatIsBelowIt() {
         return MAY_SEE.entrySet().stream().map(entry -> DynamicTest.dynamicTest(
-                entry.getKey(), () -> seesOnly(entry.getKey(), entry.getValue()).check(MOLDAU)));
+                entry.getKey(), () -> seesOnly(entry.getKey(), entry.getValue()).check(classes)));
     }
 
     private static ArchRule seesOnly(String module, Set<String> below) {
@@ -76,7 +82,7 @@ class ArchitectureTest {
     Stream<DynamicTest> packagesMakeNoCircles() {
         return Stream.of("broker", "cli", "client", "console", "demo", "registry", "server", "streams").map(module ->
                 DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
-                        .should().beFreeOfCycles().check(MOLDAU)));
+                        .should().beFreeOfCycles().check(classes)));
     }
 
     /// The machinery speaks in the published types, so a published package that uses it closes a circle. Those that
@@ -89,7 +95,7 @@ class ArchitectureTest {
                 // These are of streams-test, which stands on the whole of streams.
                 .and().haveNameNotMatching(".*\\.MockProcessorContext.*")
                 .should().dependOnClassesThat(MACHINERY)
-                .check(MOLDAU);
+                .check(classes);
     }
 
     /// Kafka's `common` and `consumer` have types that all others use; its `producer` and `admin` are on top. Only
@@ -99,7 +105,7 @@ class ArchitectureTest {
         return Stream.of("moldau.client.producer..", "moldau.client.admin..", "moldau.client.parallel").map(top ->
                 DynamicTest.dynamicTest(top, () -> noClasses().that().resideInAPackage("moldau.client..")
                         .and().resideOutsideOfPackages(top, "moldau.client.parallel")
-                        .should().dependOnClassesThat().resideInAPackage(top).check(MOLDAU)));
+                        .should().dependOnClassesThat().resideInAPackage(top).check(classes)));
     }
 
     /// Each package is a slice. The published ones of client and Streams are left out: Kafka's signatures refer to
@@ -132,7 +138,7 @@ class ArchitectureTest {
                 .orShould().dependOnClassesThat().haveFullyQualifiedName("java.security.SecureRandom")
                 .orShould().callMethodWhere(callTo("java.util.UUID", "randomUUID"))
                 .because("the simulator must own time, chance, disk and network: pass a World instead")
-                .check(MOLDAU);
+                .check(classes);
     }
 
     /// `Bugs.halting` is the one place in a library's jars that ends a process. Only our own programs may choose it,
@@ -149,7 +155,7 @@ class ArchitectureTest {
                 .orShould().accessTargetWhere(accessTo("moldau.base.os.OsWorld$Options", "standard"))
                 .orShould().accessTargetWhere(accessTo("moldau.base.os.LibraryWorld", "reportFailuresTo"))
                 .because("a library, the embedded node included, is a guest in its process: use a LibraryWorld")
-                .check(MOLDAU);
+                .check(classes);
     }
 
     /// Method references count too.
@@ -170,7 +176,7 @@ class ArchitectureTest {
                 .orShould().dependOnClassesThat().haveFullyQualifiedName("java.io.ObjectInputStream")
                 .orShould().dependOnClassesThat(resideInAnyPackage("javax.naming..", "javax.script.."))
                 .because("configuration must never name code to run (T31)")
-                .check(MOLDAU);
+                .check(classes);
     }
 
     /// Everything the simulator runs: all but the real machine and what faces people.

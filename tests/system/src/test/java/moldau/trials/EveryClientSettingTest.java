@@ -25,13 +25,12 @@ import moldau.client.config.IgnoredClientSettings;
 import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.KafkaShareConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// Every setting of a client is read by a class of that client, or is listed in [IgnoredClientSettings] with its
 /// reason. `EverySettingTest` does the same for a node.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryClientSettingTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("moldau.client", "moldau.base.tls", "moldau.wire.sasl");
     private static final String CLIENT = "moldau.client.";
     /// The beginnings of the names of the classes that all clients share.
     private static final List<String> SHARED = List.of(CLIENT + "net.", CLIENT + "engine.metrics.",
@@ -44,6 +43,11 @@ class EveryClientSettingTest {
             "sasl.oauthbearer.scope.claim.name", "sasl.oauthbearer.sub.claim.name");
     /// Reads settings only to refuse combinations of them.
     private static final String JUDGE = "checkAsKafka";
+
+    /// The field is not static, because it would stay in the heap of all tests that run later in this process.
+    private final JavaClasses classes = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("moldau.client", "moldau.base.tls", "moldau.wire.sasl");
 
     @Test
     void producer() throws IllegalAccessException {
@@ -110,10 +114,10 @@ class EveryClientSettingTest {
     }
 
     /// The keys of the settings that the shared classes and these use outside of declarations.
-    private static Set<String> readBy(String... own) throws IllegalAccessException {
+    private Set<String> readBy(String... own) throws IllegalAccessException {
         List<String> readers = Stream.concat(SHARED.stream(), Stream.of(own).map(each -> CLIENT + each)).toList();
         var keys = new HashSet<>(READ_BY_KEY);
-        for (JavaClass reader : CLASSES) {
+        for (JavaClass reader : classes) {
             if (readers.stream().noneMatch(reader.getName()::startsWith)) continue;
             for (JavaFieldAccess access : reader.getFieldAccessesFromSelf()) {
                 JavaField field = access.getTarget().resolveMember().orElse(null);

@@ -4,18 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
-
+import moldau.wire.Message;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import moldau.wire.Message;
 
 /// Every api, record and embedded message at every version, against Apache Kafka's classes.
 class MessagesAgreeTest {
@@ -103,7 +102,9 @@ class MessagesAgreeTest {
         ByteBuffer myBytes = Ours.write(mine, version);
 
         assertEquals(theirBytes, myBytes, () -> "version " + version + ": " + mine);
-        assertEquals(values(apache.json(theirs, version)), values(Ours.json(mine, version)));
+        String theirJson = apache.json(theirs, version);
+        String myJson = Ours.json(mine, version);
+        if (!theirJson.equals(myJson)) assertEquals(values(theirJson), values(myJson));
         assertEquals(theirs, apache.read(myBytes, version), "Apache reads what we wrote");
         assertEquals(mine, ours.read(theirBytes, version), "we read what Apache wrote");
     }
@@ -125,8 +126,7 @@ class MessagesAgreeTest {
                 for (int to = ours.versionMin(); to <= ours.versionMax(); to++) {
                     ByteBuffer theirBytes = Apache.writeIfPossible(theirs, to);
                     ByteBuffer myBytes = Ours.writeIfPossible(mine, to);
-                    assertEquals(theirBytes == null, myBytes == null, from + " to " + to + ": "
-                            + mine);
+                    if ((theirBytes == null) != (myBytes == null)) fail(from + " to " + to + ": " + mine);
                 }
             }
         }
