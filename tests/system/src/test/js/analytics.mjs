@@ -90,6 +90,8 @@ await eve.goto(at('blog', '/missing'))
 await eve.goto(at('blog', '/second'))
 for (const each of [ann, bob, eve]) assert.deepEqual(await each.context().storageState(), { cookies: [], origins: [] })
 
+// Partitions are counted independently, so the page views may be complete while the custom event is still missing.
+await dashboard.getByText('10 events counted, 2 by bots left out, 0 unreadable records').waitFor()
 await dashboard.getByLabel('Period').selectOption('today')
 await eventually(figures, ['3', '3', '6', '2.00', '33.3%'])
 await eventually(() => dashboard.locator('#present b').textContent(), '3')
@@ -111,7 +113,6 @@ assert.deepEqual(await list('Devices', 'Browsers'), thirds('Chrome', 'Firefox', 
 assert.deepEqual(await list('Devices', 'Systems'), thirds('Android', 'Windows', 'iOS'))
 assert.deepEqual(await rows('Custom events'), ['Signup 1 1 33.3% 49.90'])
 assert.deepEqual(await dashboard.locator('#funnel b').allTextContents(), ['2', '1', '1'])
-await dashboard.getByText('10 events counted, 2 by bots left out, 0 unreadable records').waitFor()
 
 await dashboard.getByRole('button', { name: 'Edit steps' }).click()
 await dashboard.getByLabel('Steps of the funnel').fill('/pricing, Signup')

@@ -21,6 +21,14 @@ const legend = (page, text) => page.waitForFunction(
   wanted => [...document.querySelectorAll('.chart-legend > span')].map(each => each.textContent).join('|') === wanted, text)
 
 const records = await open('')
+// The console limits the time of a search and of reading outcomes, and a busy node may then return only a part.
+const rows = records.locator('#rows .tr:not(.th)')
+await rows.first().waitFor()
+for (let tries = 0; tries < 5 && await rows.count() < 5; tries++) {
+  await records.reload()
+  await rows.first().waitFor()
+}
+await rows.getByText('in a transaction').first().waitFor({ state: 'detached' })
 const mark = (text) => records.locator('#rows .tr', { hasText: text }).locator('.tag')
 assert.equal(await mark('XX').textContent(), 'aborted')
 assert.equal(await mark('CZ').textContent(), 'open')

@@ -1,7 +1,7 @@
 // kafkajs against one node: create, produce, consume in a group, see what was committed.
 import { Kafka, logLevel } from 'kafkajs'
 
-const kafka = new Kafka({ brokers: [process.argv[2]], logLevel: logLevel.ERROR })
+const kafka = new Kafka({ brokers: [process.argv[2]], connectionTimeout: 30_000, logLevel: logLevel.ERROR })
 const topic = 'from-js'
 const admin = kafka.admin()
 await admin.connect()

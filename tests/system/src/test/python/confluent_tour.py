@@ -95,7 +95,9 @@ def administer(admin: AdminClient) -> None:
 
 
 def outlive_topic(admin: AdminClient) -> None:
-    producer = Producer(BROKER | {"enable.idempotence": True, "topic.metadata.refresh.fast.interval.ms": 20})
+    # The producer must not create the topic by asking for its metadata while it is deleted.
+    producer = Producer(BROKER | {"enable.idempotence": True, "topic.metadata.refresh.fast.interval.ms": 20,
+                                  "allow.auto.create.topics": False})
     offsets = []
     for _ in range(2):
         only(admin.create_topics([NewTopic("created-again", 1)]))

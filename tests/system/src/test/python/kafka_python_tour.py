@@ -7,12 +7,13 @@ from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, OffsetAndMetad
 from kafka.admin import ConfigResource, ConfigResourceType, NewPartitions, NewTopic
 
 SECONDS = 30
-BROKER = sys.argv[1]
+# By default, a client gives up if its first request takes two seconds.
+BROKER = {"bootstrap_servers": sys.argv[1], "api_version_auto_timeout_ms": SECONDS * 1000}
 ORDERS, BILLS = "pure-orders", "pure-bills"
 
 
 def member(group: str, pattern: str) -> KafkaConsumer:
-    consumer = KafkaConsumer(bootstrap_servers=BROKER, group_id=group, auto_offset_reset="earliest",
+    consumer = KafkaConsumer(**BROKER, group_id=group, auto_offset_reset="earliest",
                              enable_auto_commit=False, isolation_level="read_committed", fetch_max_wait_ms=20,
                              consumer_timeout_ms=SECONDS * 1000)
     consumer.subscribe(pattern=pattern)
@@ -30,7 +31,7 @@ def committed(admin: KafkaAdminClient, group: str) -> int:
 
 
 def produce() -> None:
-    producer = KafkaProducer(bootstrap_servers=BROKER, enable_idempotence=True, compression_type="gzip")
+    producer = KafkaProducer(**BROKER, enable_idempotence=True, compression_type="gzip")
     for partition, value in enumerate([b"a", b"b"]):
         producer.send(ORDERS, value, partition=partition).get(SECONDS)
     producer.close()
@@ -46,7 +47,7 @@ def read_by_pattern(admin: KafkaAdminClient) -> None:
 
 
 def transact(admin: KafkaAdminClient) -> None:
-    producer = KafkaProducer(bootstrap_servers=BROKER, transactional_id="pure-billing")
+    producer = KafkaProducer(**BROKER, transactional_id="pure-billing")
     producer.init_transactions()
     producer.begin_transaction()
     producer.send(BILLS, b"aborted").get(SECONDS)
@@ -85,7 +86,7 @@ def list_topics(admin: KafkaAdminClient) -> None:
 
 
 def main() -> None:
-    admin = KafkaAdminClient(bootstrap_servers=BROKER)
+    admin = KafkaAdminClient(**BROKER)
     admin.create_topics([NewTopic(ORDERS, 2, 1), NewTopic(BILLS, 1, 1)])
     list_topics(admin)
     produce()

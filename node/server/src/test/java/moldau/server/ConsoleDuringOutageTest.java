@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import moldau.client.Producer;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 import moldau.wire.message.CreateTopicsRequest;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,16 +34,25 @@ class ConsoleDuringOutageTest {
     @TempDir
     Path directory;
 
+    private final List<Socket> held = new ArrayList<>();
     private int controllerPort;
 
     private static ServerSocket port() throws IOException {
         return new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = port()) {
-            return socket.getLocalPort();
-        }
+    /// The system gives a bound port to nobody else who wants a free one, yet lets a node listen there.
+    private int freePort() throws IOException {
+        var socket = new Socket();
+        held.add(socket);
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return socket.getLocalPort();
+    }
+
+    @AfterEach
+    void releasePorts() throws IOException {
+        for (Socket each : held) each.close();
     }
 
     private Server start(int id, Map<String, String> own) {

@@ -1,7 +1,6 @@
 package moldau.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ class ConsoleFiguresTest {
 
             String topic = console.await("/api/topics/tiered", "\"remoteBytes\":1200");
             assertEquals(3, Long.parseLong(topic.replaceAll(".*?\"bytes\":(\\d+).*", "$1")) / RECORD_BYTES, topic);
-            assertTrue(console.get("/api/topics").contains("\"bytes\":1800"));
+            console.await("/api/topics", "\"bytes\":1800");
         }
     }
 

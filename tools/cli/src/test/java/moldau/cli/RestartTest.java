@@ -91,7 +91,7 @@ class RestartTest {
 
             try (Server second = second(first, "PLAINTEXT")) {
                 await("200 ready", second, "/ready");
-                assertTrue(get(first, "/may-stop").startsWith("200 may stop"));
+                await("200 may stop", first, "/may-stop");
                 assertEquals(Exit.OK, run(first, "cluster may-stop 1 --wait 1m").exit());
             }
         }

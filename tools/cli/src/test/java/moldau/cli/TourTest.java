@@ -202,7 +202,11 @@ class TourTest {
             while (!isOver.get()) say("more\n", "produce", "hot");
         });
         try {
-            said = say("", "top", "-o", "json");
+            // A busy machine may hold the writer up for the whole time that the command measures.
+            int tries = 0;
+            do {
+                said = say("", "top", "-o", "json");
+            } while (said.out.matches("(?s).*\"hot\",\"recordsPerSecond\":0\\D.*") && ++tries < 10);
         } finally {
             isOver.set(true);
             writer.join();

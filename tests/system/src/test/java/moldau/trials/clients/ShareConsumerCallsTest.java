@@ -1,6 +1,10 @@
 package moldau.trials.clients;
 
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,14 +14,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import moldau.cli.Main;
+import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
+import moldau.client.admin.Admin;
 import moldau.client.admin.AlterConfigOp;
 import moldau.client.admin.ConfigEntry;
 import moldau.client.admin.ListShareGroupOffsetsSpec;
+import moldau.client.admin.NewTopic;
 import moldau.client.admin.RecordsToDelete;
 import moldau.client.admin.SharePartitionOffsetInfo;
 import moldau.client.common.TopicIdPartition;
+import moldau.client.common.Uuid;
 import moldau.client.common.config.ConfigException;
+import moldau.client.common.config.ConfigResource;
 import moldau.client.common.errors.GroupMaxSizeReachedException;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.InvalidTopicException;
@@ -34,6 +44,7 @@ import moldau.client.consumer.ConsumerRecords;
 import moldau.client.consumer.KafkaShareConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
+import moldau.test.Moldau;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,17 +55,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import moldau.cli.Main;
-import moldau.cli.terminal.Terminal;
-import moldau.client.admin.Admin;
-import moldau.client.admin.NewTopic;
-import moldau.client.common.Uuid;
-import moldau.client.common.config.ConfigResource;
-import moldau.test.Moldau;
 
 /// Our share consumer on a node: what each call sends, returns and throws.
 @Timeout(120)
@@ -199,7 +199,7 @@ class ShareConsumerCallsTest {
     @Test
     void thePollThatRenewsReturnsNothingAndTheNextOneTellsOfTheNewLock() throws Exception {
         queue("renewed", "a");
-        set("renewed", "share.record.lock.duration.ms", "4000");
+        set("renewed", "share.record.lock.duration.ms", "40000");
         try (var worker = worker("renewed", "share.acknowledgement.mode", "explicit")) {
             worker.poll(LONG).forEach(each -> worker.acknowledge(each, AcknowledgeType.RENEW));
             set("renewed", "share.record.lock.duration.ms", "50000");

@@ -129,11 +129,20 @@ class ConsoleApiTest {
         var pages = new ArrayList<List<Long>>();
         String next = "";
         do {
-            JsonNode page = get("/api/topics/" + topic + "/records?count=" + count + "&next=" + next);
+            JsonNode page = search("/api/topics/" + topic + "/records?count=" + count + "&next=" + next);
             pages.add(page.get("records").findValues("at").stream().map(JsonNode::asLong).toList());
             next = page.path("next").asText("");
         } while (!next.isEmpty());
         return pages;
+    }
+
+    /// The console ends a search after three seconds with what it has, so a page that took so long is asked for again.
+    private static JsonNode search(String path) throws IOException {
+        for (int tries = 1; ; tries++) {
+            long began = System.nanoTime();
+            JsonNode page = get(path);
+            if (System.nanoTime() - began < Duration.ofSeconds(3).toNanos() || tries == 5) return page;
+        }
     }
 
     private static JsonNode get(String path) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -130,9 +131,14 @@ class ConsoleChangesTest {
         two.post(200, "/api/moves", wish + "'seen':" + two.post(200, "/api/moves", wish + "'dry':true}").get("seen")
                 + "}");
 
-        JsonNode move = two.get("/api/moves").at("/moves/0");
+        // The console leaves the moves out of a response while a broker is slow to answer its roll call.
+        var shown = new AtomicReference<JsonNode>();
+        await("requested by an operator", () -> {
+            shown.set(two.get("/api/moves").at("/moves/0"));
+            return shown.get().path("reason").asText();
+        });
+        JsonNode move = shown.get();
         assertEquals("[1] [2]", move.get("from") + " " + move.get("to"));
-        await("requested by an operator", () -> two.get("/api/moves").at("/moves/0/reason").asText());
         assertTrue(move.get("bytes").asInt() > 20_000 && move.get("copied").asInt() < 20_000, move.toString());
         two.post(200, "/api/moves/cancel", "{}");
 

@@ -133,7 +133,12 @@ public final class NodeProcess implements AutoCloseable {
 
     /// Waits until the present life has said this.
     public void awaitLine(String line) throws IOException {
-        await("say: " + line, () -> text().contains(line));
+        awaitLine(0, line);
+    }
+
+    /// As above, but ignores so many characters at the start of its [#text].
+    public void awaitLine(int from, String line) throws IOException {
+        await("say: " + line, () -> text().indexOf(line, from) >= 0);
     }
 
     private void awaitPages(URI at) throws IOException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -37,17 +38,14 @@ class OtherClientsTest {
     @Test
     void kcatProducesConsumesAndJoinsAGroup() throws Exception {
         Assumptions.assumeTrue(isInstalled("kcat"), "kcat is not installed");
-        run("", "kcat", "-b", node.bootstrap(), "-L");
-        run("a\nb\nc\n", "kcat", "-b", node.bootstrap(), "-P", "-t", "from-kcat", "-z", "lz4",
-                "-X", "enable.idempotence=true");
+        kcat("", "-L");
+        kcat("a\nb\nc\n", "-P", "-t", "from-kcat", "-z", "lz4", "-X", "enable.idempotence=true");
 
-        String read = run("", "kcat", "-b", node.bootstrap(), "-C", "-t", "from-kcat", "-e", "-q",
-                "-f", "%o %s\\n");
+        String read = kcat("", "-C", "-t", "from-kcat", "-e", "-q", "-f", "%o %s\\n");
         assertEquals("0 a\n1 b\n2 c\n", read);
-        String tail = run("", "kcat", "-b", node.bootstrap(), "-C", "-t", "from-kcat", "-o", "-1", "-e", "-q");
+        String tail = kcat("", "-C", "-t", "from-kcat", "-o", "-1", "-e", "-q");
         assertEquals("c\n", tail);
-        String group = run("", "kcat", "-b", node.bootstrap(), "-G", "kcat-readers", "-q", "-c", "3",
-                "-X", "auto.offset.reset=earliest", "from-kcat");
+        String group = kcat("", "-G", "kcat-readers", "-q", "-c", "3", "-X", "auto.offset.reset=earliest", "from-kcat");
         assertEquals("a\nb\nc\n", group);
     }
 
@@ -62,6 +60,13 @@ class OtherClientsTest {
         String said = run("", "node", script.toString(), node.bootstrap());
 
         assertTrue(said.contains("read 20 committed 20"), said);
+    }
+
+    /// By default, kcat gives up if the metadata takes five seconds.
+    private static String kcat(String input, String... options) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of("kcat", "-b", node.bootstrap(), "-m", "60"));
+        command.addAll(List.of(options));
+        return run(input, command.toArray(String[]::new));
     }
 
     private static boolean isInstalled(String command) throws Exception {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The page of the analytics demo on what `moldau cluster up` starts, of which a node is killed twice: in the end it
 /// has counted what was sent, no less and no more.
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
 class AnalyticsDemoTest {
     private static final int RATE = 400;

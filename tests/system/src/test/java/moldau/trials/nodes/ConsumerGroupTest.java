@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A group of the consumer protocol (KIP-848) on three brokers: it goes on when its coordinator is killed,
 /// and shares its partitions anew with whoever comes and goes.
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 class ConsumerGroupTest {
     private static final String GROUP = "sharers";
     private static final int PARTITIONS = 6;

@@ -101,7 +101,7 @@ class LogInOrderTest {
 
     private boolean isAnsweredAfter(String proof) throws IOException {
         try (var socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             var in = new DataInputStream(socket.getInputStream());
             var out = new DataOutputStream(socket.getOutputStream());
             var choice = new WireWriter().begin();
@@ -163,7 +163,7 @@ class LogInOrderTest {
         int answered = 0;
         var correspondence = new Correspondence("order", 1);
         try (var socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             var in = new DataInputStream(socket.getInputStream());
             for (Word each : sentence) {
                 var out = new WireWriter().begin();

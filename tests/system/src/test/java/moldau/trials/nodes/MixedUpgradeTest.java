@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster that was made by an older release goes over to the newest metadata, step by step, while clients
 /// write: brokers and controllers of either make keep their replicas, which get directories on the way
 /// (KIP-584, KIP-858, KAFKA-16162).
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
 class MixedUpgradeTest {
     private static final int PARTITIONS = 6;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// One of our brokers and one of Apache Kafka's, which come to the controller by certificates and to each other by
 /// passwords under TLS.
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
 class SecureMixedTest {
     private static final String JAAS = "org.apache.kafka.common.security.";

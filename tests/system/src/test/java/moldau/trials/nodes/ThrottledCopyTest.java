@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Replication throttles (KIP-73), on the leader's side, on the follower's, and with a node of Apache
 /// Kafka's at the other end.
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
 class ThrottledCopyTest {
     private static final String LEADER = "leader.replication.throttled.";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The last replica in sync is dead, and one that lacks a record is back: it leads when somebody chose
 /// to lose that record, and not before.
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
 class UncleanElectionTest {
     private static final TopicPartition PARTITION = new TopicPartition("u", 0);

@@ -179,8 +179,8 @@ class BadCallersTest {
         assertInstanceOf(SslAuthenticationException.class, refusedByTheirs(settings));
         refusedByOurs(settings, "it rejected the local certificate, or requires one");
 
-        String log = node.text().substring(before);
-        assertTrue(log.contains("on listener CERTIFIED failed: " + row.told), log);
+        // The node may write its log after it has sent the alert.
+        node.awaitLine(before, "on listener CERTIFIED failed: " + row.told);
     }
 
     @ParameterizedTest

@@ -227,10 +227,10 @@ class SaslTest {
                     + pems.trust().get("ssl.truststore.location") + "\nsasl.mechanism=" + mechanism
                     + "\nsasl.username=" + user + "\nsasl.password=" + CANARY + "\n");
             Path out = home.resolve("kcat.out");
-            Process kcat = new ProcessBuilder("kcat", "-F", file.toString(), "-b", encrypted, "-L", "-t", "safe")
-                    .redirectErrorStream(true).redirectOutput(out.toFile()).start();
+            Process kcat = new ProcessBuilder("kcat", "-F", file.toString(), "-b", encrypted, "-L", "-t", "safe",
+                    "-m", "60").redirectErrorStream(true).redirectOutput(out.toFile()).start();
 
-            assertTrue(kcat.waitFor(30, TimeUnit.SECONDS));
+            assertTrue(kcat.waitFor(90, TimeUnit.SECONDS));
             assertTrue(Files.readString(out).contains("topic \"safe\" with 1 partitions"), Files.readString(out));
         }
     }

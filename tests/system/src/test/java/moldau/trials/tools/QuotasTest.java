@@ -105,9 +105,10 @@ class QuotasTest {
             consumer.assign(List.of(new TopicPartition("bytes", 0)));
             consumer.seek(new TopicPartition("bytes", 0), RECORDS - 6);
             for (int read = 0; read < 6; ) read += consumer.poll(Duration.ofMillis(100)).count();
+            // Closing may wait for the throttle to end, and the rate covers only two seconds.
+            assertTrue(metric("Fetch", "byte-rate", "client-id", "slow") > 0);
         }
         assertHeldUp(began);
-        assertTrue(metric("Fetch", "byte-rate", "client-id", "slow") > 0);
     }
 
     @Test
@@ -127,10 +128,10 @@ class QuotasTest {
             while (offsets.size() < RECORDS) {
                 consumer.poll(Duration.ofMillis(100)).forEach(it -> offsets.add(it.offset()));
             }
+            assertTrue(metric("Fetch", "byte-rate", "user", "ANONYMOUS", "client-id", "worker") > 0);
         }
         assertTrue(System.nanoTime() - began >= 400_000_000L);
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), offsets);
-        assertTrue(metric("Fetch", "byte-rate", "user", "ANONYMOUS", "client-id", "worker") > 0);
     }
 
     @Test

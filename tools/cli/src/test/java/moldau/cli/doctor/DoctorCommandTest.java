@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DoctorCommandTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final Map<String, Integer> PORTS = new HashMap<>();
+    private static final List<Socket> HELD = new ArrayList<>();
 
     @TempDir
     static Path directory;
@@ -57,10 +60,13 @@ class DoctorCommandTest {
         for (String each : List.of("GOOD", "CONTAINER", "UNMAPPED", "FOREIGN")) protocols.put(each, "PLAINTEXT");
         for (String each : List.of("TLS", "MISNAMED", "EXPIRED", "MUTUAL")) protocols.put(each, "SSL");
         protocols.putAll(Map.of("PASSWORD", "SASL_PLAINTEXT", "BOTH", "SASL_SSL", "CONTROLLER", "PLAINTEXT"));
-        var held = new ArrayList<ServerSocket>();
         for (String each : protocols.keySet()) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            PORTS.put(each, held.getLast().getLocalPort());
+            // The system gives a bound port to nobody else who wants a free one, yet lets the node listen there.
+            var held = new Socket();
+            HELD.add(held);
+            held.setReuseAddress(true);
+            held.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            PORTS.put(each, held.getLocalPort());
         }
         var settings = new HashMap<>(Map.of("log.dirs", directory + "/node", "inter.broker.listener.name", "GOOD",
                 "moldau.http.listeners", "http://127.0.0.1:0", "offsets.topic.num.partitions", "2",
@@ -87,12 +93,12 @@ class DoctorCommandTest {
             settings.put("listener.name." + each.getKey().toLowerCase(Locale.ROOT) + ".ssl.keystore.location",
                     keystore(each.getKey(), authority, each.getValue()));
         }
-        for (ServerSocket each : held) each.close();
         node = Server.startDevelopment(settings);
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
+        for (Socket each : HELD) each.close();
         if (node != null) node.close();
         if (lone != null) lone.close();
     }
