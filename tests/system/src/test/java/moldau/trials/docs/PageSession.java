@@ -90,6 +90,9 @@ final class PageSession implements AutoCloseable {
         } else if (command.startsWith("./moldau server start") || command.contains("kafka-server-start.sh")) {
             start(command, command);
             awaitOutput(command, "Kafka Server started");
+        } else if (command.startsWith("./moldau cluster up")) {
+            // The nodes bind seconds after their ports are chosen, and another test may choose the same default ones.
+            assertEquals(0, exitStatus(command + " --port " + FreePort.next()), () -> command + "\n" + transcript());
         } else if (command.startsWith("./moldau run ")) {
             start(command, command);
         } else {

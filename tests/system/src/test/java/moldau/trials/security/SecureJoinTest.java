@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,7 @@ class SecureJoinTest {
     void twoMoreNodesComeInByATokenEachAndNobodyElse() throws Exception {
         try (var first = new Machine(home.resolve("a")); var second = new Machine(home.resolve("b"));
                 var third = new Machine(home.resolve("c")); var stranger = new Machine(home.resolve("d"))) {
-            Running founder = first.start("", "--secure", "--port", "" + FreePort.next());
+            Running founder = startNode(first, "", "--port", "" + FreePort.next());
             founder.until("server stop");
             first.ok("topic", "create", "clicks", "-p", "1", "-r", "1");
             Running inviting = first.start("", "server", "invite", "-n", "2", "--out", "tokens");
@@ -55,9 +56,9 @@ class SecureJoinTest {
                     "does not belong to the cluster that the join token is for");
             refused(stranger, at, "let me in", "this is not a valid join token");
 
-            second.start(tokens.getFirst(), "--secure", "--join", at).until("server stop");
+            startNode(second, tokens.getFirst(), "--join", at).until("server stop");
             refused(stranger, at, tokens.getFirst(), "the join token was already used by 127.0.0.1");
-            third.start(tokens.getLast(), "--secure", "--join", at).until("server stop");
+            startNode(third, tokens.getLast(), "--join", at).until("server stop");
             assertTrue(inviting.process().waitFor(30, TimeUnit.SECONDS), "all who were invited have come");
             assertEquals(0, inviting.process().exitValue());
             refused(stranger, at, tokens.getLast(), "no invitation is open at ");
@@ -81,14 +82,14 @@ class SecureJoinTest {
     void aFourthNodeIsABrokerAndEveryNodeCanGetANewCertificate() throws Exception {
         try (var first = new Machine(home.resolve("a")); var second = new Machine(home.resolve("b"));
                 var third = new Machine(home.resolve("c")); var fourth = new Machine(home.resolve("d"))) {
-            first.start("", "--secure", "--port", "" + FreePort.next()).until("server stop");
+            startNode(first, "", "--port", "" + FreePort.next()).until("server stop");
             Matcher address = ADDRESS.matcher(
                     first.start("", "server", "invite", "-n", "4", "--out", "tokens").until("asks for a token"));
             assertTrue(address.find());
             String at = address.group(1);
             var tokens = Files.readAllLines(first.file("tokens")).iterator();
             for (Machine each : List.of(second, third, fourth)) {
-                each.start(tokens.next(), "--secure", "--join", at).until("server stop");
+                startNode(each, tokens.next(), "--join", at).until("server stop");
             }
             assertTrue(Files.readAllLines(fourth.file("moldau-secure/server.properties"))
                     .contains("process.roles=broker"));
@@ -101,10 +102,17 @@ class SecureJoinTest {
             assertNotEquals(before, Files.readString(second.file("moldau-secure/node.pem")));
             second.ok("server", "stop", "-c", "moldau-secure/server.properties");
             Files.move(second.file("moldau-secure/data"), second.file("lost"));
-            second.start("", "--secure").until("server stop");
+            startNode(second, "").until("server stop");
             String whole = "4 of 4 nodes run; 1 partitions, 0 without a leader, 0 with a replica behind";
             while (!second.ok("cluster", "status").contains(whole)) TimeUnit.MILLISECONDS.sleep(100);
         }
+    }
+
+    /// With the usual session of a second, a busy machine gets a node fenced, and replicas are placed without it.
+    private static Running startNode(Machine machine, String token, String... options) throws IOException {
+        var words = new ArrayList<>(List.of("--secure", "--set", "broker.session.timeout.ms=6000"));
+        words.addAll(List.of(options));
+        return machine.start(token, words.toArray(String[]::new));
     }
 
     private static String changed(String token, int at) {
