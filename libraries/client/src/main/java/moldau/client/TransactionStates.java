@@ -116,8 +116,8 @@ public final class TransactionStates {
         var marker = WriteTxnMarkersRequest.Marker.DEFAULT
                 .withProducerId(producerId).withProducerEpoch(epoch).withCoordinatorEpoch(coordinatorEpoch)
                 .withTransactionResult(false)
-                .withTopics(List.of(new WriteTxnMarkersRequest.Topic(
-                        partition.topic(), List.of(partition.partition()))));
+                .withTopics(List.of(WriteTxnMarkersRequest.Topic.DEFAULT
+                        .withName(partition.topic()).withPartitionIndexes(List.of(partition.partition()))));
         var answer = untilReady(() -> ((WriteTxnMarkersResponse) links.await(
                         links.ask(links.broker(leader(partition)), new WriteTxnMarkersRequest(List.of(marker)))))
                         .markers().getFirst().topics().getFirst().partitions().getFirst(),

@@ -68,7 +68,7 @@ public final class WriteTxnMarkers implements Handler {
                 for (int index : topic.partitionIndexes()) {
                     Gather<Short>.Slot slot = gather.slot();
                     Shard shard = shards.of(Uuid.ZERO, topic.name(), index, home);
-                    shard.run(() -> write(shard, topic.name(), index, marker, slot::put),
+                    shard.run(() -> write(shard, topic, index, marker, slot::put),
                             () -> slot.put(Errors.REQUEST_TIMED_OUT));
                 }
             }
@@ -93,9 +93,14 @@ public final class WriteTxnMarkers implements Handler {
         return new WriteTxnMarkersResponse(markers);
     }
 
-    private void write(Shard shard, String topic, int index, Marker marker, Consumer<Short> error) {
-        Partition partition = shard.partition(topic, index);
-        short wrong = LeaderCheck.check(shard, partition, topic, index, LeaderCheck.ANY_EPOCH, false);
+    private void write(
+            Shard shard, WriteTxnMarkersRequest.Topic topic, int index, Marker marker, Consumer<Short> error) {
+        Partition partition = shard.partition(topic.name(), index);
+        short wrong = LeaderCheck.check(shard, partition, topic.name(), index, LeaderCheck.ANY_EPOCH, false);
+        if (wrong == Errors.NONE && !topic.topicId().isZero() && !topic.topicId().equals(partition.topicId())) {
+            // The coordinator asks again, until its metadata and this broker's agree on who has the name.
+            wrong = Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        }
         if (wrong == Errors.NONE && partition.mirror() != null) {
             // The transaction is from before a failback. The source's markers end it here, not this cluster's.
             error.accept(Errors.NONE);

@@ -18,6 +18,7 @@ import moldau.state.transaction.Prepared;
 import moldau.state.transaction.TransactionCoordinator;
 import moldau.state.transaction.TransactionRecord;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersRequest.Marker;
 import moldau.wire.message.WriteTxnMarkersResponse;
@@ -61,6 +62,9 @@ public final class MarkerSender {
         final TreeSet<TopicPartition> missing = new TreeSet<>();
         /// Of those missing, the ones that are in a lane.
         final TreeSet<TopicPartition> underWay = new TreeSet<>();
+        /// The topic that has each name, by an image in which all deleted topics of that name have the outcome. A
+        /// leader whose metadata is newer or older may know another topic by the name, and must not confirm for it.
+        final Map<String, Uuid> topicIds = new TreeMap<>();
         boolean completing;
 
         Telling(Hosted<TransactionRecord, TransactionCoordinator> of, Prepared transaction) {
@@ -101,7 +105,7 @@ public final class MarkerSender {
                 now.put(first.getKey(), first.getValue());
             }
             var markers = new ArrayList<Marker>(now.size());
-            now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions))));
+            now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions, telling))));
             underWay = true;
             // The answer may come from within a coordinator's own append, and it is to be asked then.
             teller.tell(broker, new WriteTxnMarkersRequest(markers),
@@ -143,13 +147,14 @@ public final class MarkerSender {
         return error == Errors.NONE || error == Errors.INVALID_PRODUCER_EPOCH;
     }
 
-    private static List<WriteTxnMarkersRequest.Topic> byTopic(TreeSet<TopicPartition> partitions) {
+    private static List<WriteTxnMarkersRequest.Topic> byTopic(TreeSet<TopicPartition> partitions, Telling telling) {
         var byTopic = new TreeMap<String, List<Integer>>();
         for (TopicPartition each : partitions) {
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
         }
         var topics = new ArrayList<WriteTxnMarkersRequest.Topic>(byTopic.size());
-        byTopic.forEach((topic, of) -> topics.add(new WriteTxnMarkersRequest.Topic(topic, of)));
+        byTopic.forEach((topic, of) ->
+                topics.add(new WriteTxnMarkersRequest.Topic(topic, of, telling.topicIds.get(topic))));
         return topics;
     }
 
@@ -209,6 +214,7 @@ public final class MarkerSender {
             if (telling.underWay.contains(each)) continue;
             TopicImage topic = shard.image().topic(each.topic());
             PartitionImage partition = topic == null ? null : topic.partition(each.partition());
+            if (partition != null) telling.topicIds.put(topic.name(), topic.id());
             // The topic is deleted. If it comes back, its leaders find the stored outcome.
             if (partition == null) telling.missing.remove(each);
             else if (partition.hasLeader()) lanes.computeIfAbsent(partition.leader(), Lane::new).add(telling, each);

@@ -1,0 +1,100 @@
+package moldau.broker.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import moldau.base.sim.Weather;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.coordinator.MissedMarkers;
+import moldau.broker.coordinator.TransactionCoordinators;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.TwoLoops;
+import moldau.state.Refusal;
+import moldau.state.Reply;
+import moldau.state.transaction.TransactionLimits;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.AddPartitionsToTxnRequest;
+import moldau.wire.message.EndTxnRequest;
+import moldau.wire.message.InitProducerIdRequest;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
+import moldau.wire.record.RemoveTopicRecord;
+import moldau.wire.record.TopicRecord;
+import org.junit.jupiter.api.Test;
+
+/// A marker that arrives after its topic was deleted and the name was taken. If the new topic confirmed it, nobody
+/// would store the outcome for the deleted topic, and the transaction would be open for ever after an undelete.
+class LateMarkerTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long PRODUCER = 5;
+    private static final Uuid TRANSACTIONS = new Uuid(3, 3);
+    private static final Uuid NAMESAKE = new Uuid(4, 4);
+
+    private final TwoLoops broker = new TwoLoops(1, Weather.CALM);
+    private final Shard shard = broker.shards.of(TRANSACTIONS, 0);
+    private final List<WriteTxnMarkersRequest> sent = new ArrayList<>();
+    private final TransactionCoordinators coordinators = new TransactionCoordinators(shard, TransactionLimits.DEFAULT,
+            null, (_, markers, _) -> sent.add(markers), new MissedMarkers(TwoLoops.SELF, shard, null, () -> 1),
+            (_, why) -> fail(why));
+
+    @Test
+    void aTopicThatHasTakenTheNameRefusesIt() {
+        create(CoordinatorTopics.TRANSACTIONS, TRANSACTIONS);
+        broker.on(shard.loop(), () -> coordinators.leads(shard.partition(TRANSACTIONS, 0)));
+        broker.universe.run(SECOND);
+        commitInOrders();
+        await(() -> !sent.isEmpty());
+        broker.metadata.apply(new RemoveTopicRecord(TwoLoops.TOPIC));
+        create("orders", NAMESAKE);
+
+        var answers = new ArrayList<WriteTxnMarkersResponse>();
+        broker.on(shard.loop(),
+                () -> new WriteTxnMarkers(broker.shards, List.of()).write(sent.getFirst(), shard.loop(), answers::add));
+        await(() -> !answers.isEmpty());
+
+        assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                answers.getFirst().markers().getFirst().topics().getFirst().partitions().getFirst().errorCode());
+        assertEquals(0, broker.shards.of(NAMESAKE, 0).partition(NAMESAKE, 0).log().endOffset());
+    }
+
+    private void create(String name, Uuid id) {
+        broker.metadata.apply(new TopicRecord(name, id));
+        broker.partition(id, 0);
+        broker.publish();
+        broker.universe.run(SECOND);
+        assertTrue(broker.shards.of(id, 0).partition(id, 0).isLeader());
+    }
+
+    private void commitInOrders() {
+        ask((coordinator, _) -> coordinator.initProducerId(
+                InitProducerIdRequest.DEFAULT.withTransactionalId("id").withTransactionTimeoutMs(60_000), 4, PRODUCER));
+        ask((coordinator, _) -> coordinator.addPartitions(new AddPartitionsToTxnRequest.Transaction("id", PRODUCER,
+                (short) 0, false, List.of(new AddPartitionsToTxnRequest.Topic("orders", List.of(0)))), false));
+        ask((coordinator, _) -> coordinator.end(new EndTxnRequest("id", PRODUCER, (short) 0, true), 4, -1));
+    }
+
+    private <A> void ask(TransactionCoordinators.Question<A> question) {
+        var answers = new ArrayList<A>();
+        broker.on(shard.loop(), () -> coordinators.ask(0, new Reply<A>() {
+            @Override
+            public void answer(A answer) {
+                answers.add(answer);
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                fail(why.toString());
+            }
+        }, question));
+        await(() -> !answers.isEmpty());
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertTrue(broker.universe.runUntil(condition, 10 * SECOND));
+    }
+}
