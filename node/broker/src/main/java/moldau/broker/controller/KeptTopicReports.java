@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import moldau.base.LogDir;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.KeptLogs;
@@ -46,6 +47,7 @@ public final class KeptTopicReports implements Component {
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
     private final IntSupplier freePercent;
+    private final Seldom logged;
     /// The deletions about which there is nothing more to find out. Only one job at a time uses it.
     private final Set<KeptTopic> settled = new HashSet<>();
     private volatile int keptCount;
@@ -63,12 +65,21 @@ public final class KeptTopicReports implements Component {
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
         this.freePercent = freePercent;
+        this.logged = new Seldom(shard.clock());
     }
 
     @Override
     public void applied(ClusterDelta delta) {
-        if (delta.configs().contains(KeptTopics.RESOURCE)) keptCount = KeptTopics.all(delta.after()).size();
+        if (delta.configs().contains(KeptTopics.RESOURCE)) count(KeptTopics.all(delta.after()));
         if (!isBusy) lookLater();
+    }
+
+    private void count(List<KeptTopic> kept) {
+        keptCount = kept.size();
+        List<KeptTopic> surplus = KeptTopics.surplus(kept);
+        if (surplus.isEmpty() || !logged.isDue("surplus")) return;
+        LOG.warn("More than {} deleted topics or {} of their partitions are kept. The oldest are purged early,"
+                + " beginning with {}", KeptTopics.TOPICS_MAX, KeptTopics.PARTITIONS_MAX, surplus.getFirst().name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import moldau.base.Disk;
@@ -49,6 +50,8 @@ public final class KeptLogs {
     private final ReplicaPlaces places;
     private final LogOpener.Failures failures;
     private final NavigableMap<Key, Entry> entries = new ConcurrentSkipListMap<>();
+    /// Logs that were given up, and whose files are being removed.
+    private final Set<Entry> leaving = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Seen> newest = new AtomicReference<>(new Seen(ClusterImage.EMPTY, -1));
     /// Found logs that are about to be opened. Null once no found log can be taken for a stray any more.
     private Set<Key> opening = new TreeSet<>();
@@ -234,9 +237,11 @@ public final class KeptLogs {
             if (shards.of(key.topicId, key.index) != shard || KeptTopics.has(image, key.topicId)) return;
             PartitionImage now = image.partition(key.topicId, key.index);
             if (now != null && now.replicas().has(nodeId) && shard.held(key.topicId, key.index) == null) return;
+            leaving.add(entry);
             entries.remove(key);
             var removal = new Removal(entry.directory.disk(), List.of(entry.log.directory()), 0);
             shard.work().run(this, removal::run, shard.loop(), failure -> {
+                leaving.remove(entry);
                 if (failure != null) LOG.warn("Cannot remove {} from {}", entry.log.directory(), entry.directory);
             });
         });
@@ -263,20 +268,35 @@ public final class KeptLogs {
 
     /// The topics to give up so that every log directory has `freePercent` of its space free. Blocks.
     ///
+    /// Removing a large log takes a while, so the space of topics that are given up already counts as free. Otherwise
+    /// each look in the meantime would give up one more topic.
+    ///
     /// @param kept in the order in which they are given up
     public List<KeptTopic> inTheWay(List<KeptTopic> kept, int freePercent) {
         var chosen = new LinkedHashSet<KeptTopic>();
         for (DataDirectory directory : dirs.found()) {
             if (dirs.isOffline(directory.disk().dir())) continue;
             Map<Uuid, Long> sizes = sizes(directory);
+            // This comes before the free space is read, so that a removal which ends in between is not missed.
+            long soonFree = givenUpBytes(directory, sizes);
             long missing = directory.disk().totalBytes() / 100 * freePercent - directory.disk().usableBytes();
+            missing -= soonFree;
+            for (KeptTopic each : chosen) missing -= sizes.getOrDefault(each.id(), 0L);
             for (KeptTopic each : kept) {
-                if (missing <= 0 || !sizes.containsKey(each.id())) continue;
-                chosen.add(each);
-                missing -= sizes.get(each.id());
+                if (missing > 0 && sizes.containsKey(each.id()) && chosen.add(each)) missing -= sizes.get(each.id());
             }
         }
         return List.copyOf(chosen);
+    }
+
+    private long givenUpBytes(DataDirectory directory, Map<Uuid, Long> sizes) {
+        Seen seen = newest.get();
+        long bytes = 0;
+        for (var each : sizes.entrySet()) {
+            if (seen.end >= 0 && !KeptTopics.isLiveOrKept(seen.image, each.getKey())) bytes += each.getValue();
+        }
+        for (Entry each : leaving) if (each.directory == directory) bytes += Math.max(0, each.bytes);
+        return bytes;
     }
 
     private Map<Uuid, Long> sizes(DataDirectory directory) {

@@ -32,6 +32,9 @@ import moldau.wire.record.PartitionRecord;
 /// ```
 public final class KeptTopics {
     public static final ConfigResource RESOURCE = ConfigResource.broker(-5);
+    /// Every node has the kept topics in its memory and in its snapshots, so the oldest ones go beyond these limits.
+    public static final int TOPICS_MAX = 10_000;
+    public static final int PARTITIONS_MAX = 100_000;
 
     private static final String TOPIC = "topic/";
     private static final String PART = "part/";
@@ -75,6 +78,16 @@ public final class KeptTopics {
         below(image, TOPIC).forEach((id, text) -> all.add(KeptTopic.decode(Uuid.parse(id), text)));
         all.sort(Comparator.comparingLong(KeptTopic::deletedWallMs));
         return all;
+    }
+
+    /// The oldest of `all`, which have to go so that the others are within [#TOPICS_MAX] and [#PARTITIONS_MAX].
+    public static List<KeptTopic> surplus(List<KeptTopic> all) {
+        long partitions = all.stream().mapToLong(KeptTopic::partitionCount).sum();
+        int count = 0;
+        while (all.size() - count > TOPICS_MAX || partitions > PARTITIONS_MAX) {
+            partitions -= all.get(count++).partitionCount();
+        }
+        return all.subList(0, count);
     }
 
     /// The partitions as they were at the deletion.
@@ -167,12 +180,15 @@ public final class KeptTopics {
         for (String key : below(image, part(id, "")).keySet()) to.add(record(part(id, key), null));
     }
 
-    /// The records that remove everything whose time is over.
+    /// The records that remove everything whose time is over, and the [#surplus].
     static List<MetadataRecord> expired(ClusterImage image, long wallMs) {
         var records = new ArrayList<MetadataRecord>();
+        var inTime = new ArrayList<KeptTopic>();
         for (KeptTopic each : all(image)) {
             if (each.untilWallMs() <= wallMs) records.add(record(TOPIC + each.id(), null));
+            else inTime.add(each);
         }
+        for (KeptTopic each : surplus(inTime)) records.add(record(TOPIC + each.id(), null));
         below(image, PART).forEach((key, _) -> {
             if (!has(image, idOf(key))) records.add(record(PART + key, null));
         });

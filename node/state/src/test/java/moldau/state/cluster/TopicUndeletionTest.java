@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.AssignReplicasToDirsRequest;
 import moldau.wire.message.AssignReplicasToDirsRequest.KeptReport;
 import moldau.wire.message.BrokerRegistrationRequest;
@@ -16,6 +17,7 @@ import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.UnregisterBrokerRequest;
+import moldau.wire.record.ConfigRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +154,25 @@ final class TopicUndeletionTest {
         stage.pass(30_000);
 
         assertTrue(stage.image().config(KeptTopics.RESOURCE).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10_000})
+    void theOldestGoBeyondTheLimits(int partitions) {
+        int fitting = Math.min(KeptTopics.TOPICS_MAX, KeptTopics.PARTITIONS_MAX / partitions);
+        var fold = new ClusterFold(ClusterImage.EMPTY);
+        for (int i = 0; i < fitting + 2; i++) {
+            var topic = new KeptTopic(new Uuid(7, 100_000 - i), "t" + i, i, HOUR_MS, partitions, 1, 1);
+            fold.apply(ConfigRecord.DEFAULT.withResourceType(ConfigResource.BROKER)
+                    .withResourceName(KeptTopics.RESOURCE.name()).withName("topic/" + topic.id())
+                    .withValue(topic.encode()));
+        }
+
+        KeptTopics.expired(fold.image(), 0).forEach(fold::apply);
+
+        List<KeptTopic> kept = KeptTopics.all(fold.image());
+        assertEquals(fitting, kept.size());
+        assertEquals("t2", kept.getFirst().name());
     }
 
     @Test

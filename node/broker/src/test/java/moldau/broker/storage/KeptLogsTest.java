@@ -1,0 +1,115 @@
+package moldau.broker.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Disk;
+import moldau.base.LogDir;
+import moldau.base.Path;
+import moldau.base.sim.SimHost;
+import moldau.base.sim.SimWorld;
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
+import moldau.broker.partition.Throttle;
+import moldau.broker.partition.Throttles;
+import moldau.log.KeptLog;
+import moldau.log.Log;
+import moldau.log.LogName;
+import moldau.log.LogSettings;
+import moldau.log.Logs;
+import moldau.log.OpeningHints;
+import moldau.log.TopicPartition;
+import moldau.state.cluster.ClusterFold;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopics;
+import moldau.wire.Uuid;
+import moldau.wire.record.ConfigRecord;
+import org.junit.jupiter.api.Test;
+
+/// A filling disk gives up as few deleted topics as it needs.
+class KeptLogsTest {
+    private static final LogDir A = new LogDir("/a");
+    private static final LogDir B = new LogDir("/b");
+    private static final int LOG_BYTES = 40_000;
+    /// With two logs on a disk, a fifth is free. Removing one of them is enough for this share.
+    private static final int FREE_PERCENT = 50;
+    private static final KeptTopic OLD = topic("old", 1);
+    private static final KeptTopic NEW = topic("new", 2);
+
+    private final Universe universe = new Universe(1, Weather.CALM);
+    private final SimHost host = universe.host("broker");
+    private final SimWorld world = host.boot(1);
+
+    private static KeptTopic topic(String name, int number) {
+        return new KeptTopic(new Uuid(7, number), name, number, Long.MAX_VALUE, 2, 1, 1);
+    }
+
+    private void leave(LogDir dir, KeptTopic topic, int partition) {
+        Disk disk = host.disk(dir);
+        if (!disk.exists(Path.ROOT)) disk.createDirectory(Path.ROOT);
+        var name = new TopicPartition(topic.name(), partition);
+        Log.create(disk, name, topic.id(), LogSettings.DEFAULT, 0);
+        try (Disk.File file = disk.open(LogName.live(name).child("records"), Disk.Mode.CREATE)) {
+            file.write(0, ByteBuffer.allocate(LOG_BYTES));
+        }
+        new KeptLog(topic.id(), name).takeFound(disk, LogName.live(name), OpeningHints.unclean(0));
+    }
+
+    private KeptLogs start(long diskBytes, LogDir... dirs) {
+        var found = new ArrayList<DataDirectory>();
+        for (LogDir each : dirs) {
+            host.disk(each).ills().sizeBytes(diskBytes);
+            var logs = new Logs(world.disk(each));
+            found.add(DataDirectory.of(new Uuid(1, 100 + found.size()), world.disk(each), logs, logs.takeInventory()));
+        }
+        var all = new DataDirectories(List.of(dirs).stream().map(LogDir::path).toList(), List.of(dirs), found);
+        return new LogOpener(all, 16, (_, why) -> fail(why)).kept();
+    }
+
+    private static ClusterImage keeping(KeptTopic topic) {
+        var fold = new ClusterFold(ClusterImage.EMPTY);
+        fold.apply(ConfigRecord.DEFAULT.withResourceType(KeptTopics.RESOURCE.type())
+                .withResourceName(KeptTopics.RESOURCE.name()).withName("topic/" + topic.id()).withValue("kept"));
+        return fold.image();
+    }
+
+    @Test
+    void aTopicThatIsStillBeingRemovedDoesNotCostAnother() {
+        leave(A, OLD, 0);
+        leave(A, NEW, 0);
+        KeptLogs logs = start(100_000, A);
+        assertEquals(List.of(OLD), logs.inTheWay(List.of(OLD, NEW), FREE_PERCENT));
+
+        logs.saw(keeping(NEW), 1);
+        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not begun");
+
+        var shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
+                Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> fail(why));
+        shard.loop().post(() -> logs.sweep(1, shard, new Shards(new Shard[] {shard}), keeping(NEW)));
+        assertTrue(universe.runUntil(() -> !logs.has(OLD.id(), 0), 1_000_000_000L));
+        assertTrue(host.disk(A).usableBytes() < LOG_BYTES, "the files are still there");
+        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not ended");
+
+        universe.run(1_000_000_000L);
+        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT));
+        assertEquals(List.of(NEW), logs.inTheWay(List.of(NEW), 70));
+    }
+
+    @Test
+    void aTopicThatOneDiskGivesUpCountsOnTheOthers() {
+        KeptTopic newest = topic("newest", 3);
+        leave(A, NEW, 0);
+        leave(A, newest, 0);
+        leave(B, OLD, 0);
+        leave(B, NEW, 1);
+
+        assertEquals(List.of(NEW), start(100_000, A, B).inTheWay(List.of(OLD, NEW, newest), FREE_PERCENT));
+    }
+}
