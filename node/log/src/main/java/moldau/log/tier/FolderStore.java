@@ -130,8 +130,18 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public List<String> list(String folder) {
+        return files(folder).stream().filter(key -> !key.endsWith(UNFINISHED)).toList();
+    }
+
+    @Override
+    public List<String> listUnfinished(String folder) {
+        return files(folder).stream().filter(key -> key.endsWith(UNFINISHED))
+                .map(key -> key.substring(0, key.length() - UNFINISHED.length())).toList();
+    }
+
+    private List<String> files(String folder) {
         return inFolder(() -> disk.list(new Path(folder.substring(0, folder.length() - 1))).stream()
-                .map(Path::text).filter(key -> !key.endsWith(UNFINISHED)).toList());
+                .map(Path::text).toList());
     }
 
     @Override

@@ -19,6 +19,12 @@ public interface ObjectStore extends AutoCloseable {
     /// The keys of the objects directly in `folder`, which ends with a slash.
     List<String> list(String folder);
 
+    /// As [#list], of the uploads that were begun and have not ended, if [#delete] removes them. A bucket has none of
+    /// that kind: its lifecycle rule for incomplete uploads removes what a killed process leaves.
+    default List<String> listUnfinished(String folder) {
+        return List.of();
+    }
+
     @Override
     default void close() {}
 

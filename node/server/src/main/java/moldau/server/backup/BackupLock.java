@@ -35,6 +35,10 @@ final class BackupLock implements AutoCloseable {
             for (String other : store.list(FOLDER)) {
                 if (!other.equals(id) && other.matches(BackupStore.ID)) lock.clearAway(other);
             }
+            // A backup that is only now writing its first marker would find this one's, and give up anyway.
+            for (String other : store.listUnfinished(FOLDER)) {
+                if (!other.equals(id) && other.matches(BackupStore.ID)) store.delete(FOLDER + other);
+            }
             return lock;
         } catch (RuntimeException e) {
             lock.close();
@@ -51,11 +55,13 @@ final class BackupLock implements AutoCloseable {
         release(other);
     }
 
-    /// Removes the marker of a backup, and its record files unless it has a manifest.
+    /// Removes the marker of a backup, and all its files unless its manifest is complete.
     private void release(String backup) {
         if (!store.ids().contains(backup)) {
             String folder = BackupStore.recordFolder(backup);
             for (String each : store.list(folder)) store.delete(folder + each);
+            for (String each : store.listUnfinished(folder)) store.delete(folder + each);
+            store.deleteUnfinishedManifest(backup);
         }
         store.delete(FOLDER + backup);
     }

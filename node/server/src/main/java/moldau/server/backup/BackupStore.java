@@ -142,6 +142,10 @@ public final class BackupStore implements AutoCloseable {
         put(manifestKey(manifest.summary().id()), text);
     }
 
+    void deleteUnfinishedManifest(String id) {
+        if (listUnfinished(MANIFESTS).contains(id + SUFFIX)) delete(manifestKey(id));
+    }
+
     static String manifestKey(String id) {
         return MANIFESTS + id + SUFFIX;
     }
@@ -228,7 +232,16 @@ public final class BackupStore implements AutoCloseable {
 
     /// The names of the files in a folder.
     List<String> list(String folder) {
-        return objects.list(prefix + folder).stream().map(key -> key.substring(key.lastIndexOf('/') + 1)).toList();
+        return names(objects.list(prefix + folder));
+    }
+
+    /// The names of the files in a folder that are being written, or were when their backup was killed.
+    List<String> listUnfinished(String folder) {
+        return names(objects.listUnfinished(prefix + folder));
+    }
+
+    private static List<String> names(List<String> keys) {
+        return keys.stream().map(key -> key.substring(key.lastIndexOf('/') + 1)).toList();
     }
 
     String nameOf(String key) {
